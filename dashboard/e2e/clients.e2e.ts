@@ -17,14 +17,14 @@ afterEach(async () => {
   streams = [];
 });
 
-test("who listens is shown with what it has, and found again", async () => {
+test("lists and filters clients and their watches", async () => {
   const { muster } = stage;
   await muster.call("PUT", "namespaces/shop");
   await muster.call("PUT", item, "a: 1");
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/clients");
-  await page.getByRole("heading", { name: "Nobody listens" }).waitFor();
+  await page.getByRole("heading", { name: "No connected clients" }).waitFor();
 
   for (const name of ["cart-1", "cart-2", "payment-1"]) await follow(item, name);
   await page.getByRole("button", { name: "Details" }).first().waitFor();
@@ -38,12 +38,12 @@ test("who listens is shown with what it has, and found again", async () => {
 
   await page.getByRole("searchbox").or(page.getByRole("textbox")).first().fill("payment");
   await expect.poll(() => page.getByRole("row", { name: /cart-/ }).count()).toBe(0);
-  await page.getByText("Only those behind").click();
-  await page.getByRole("heading", { name: "No such client" }).waitFor();
+  await page.getByText("Outdated only").click();
+  await page.getByRole("heading", { name: "No matching clients" }).waitFor();
   visitor.expectNoComplaints();
 });
 
-test("who follows all items is not forgotten where they are listed", async () => {
+test("counts namespace listeners in item lists", async () => {
   const { muster } = stage;
   await muster.call("PUT", "namespaces/whole");
   await muster.call("PUT", "namespaces/whole/configs/search/synonyms.yaml", "tv: television");
@@ -51,9 +51,9 @@ test("who follows all items is not forgotten where they are listed", async () =>
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/ns/whole/configs?view=list");
-  await page.getByText("followed as a whole: 1 up to date").waitFor();
-  await page.getByRole("row", { name: /synonyms.*1 by folder/ }).waitFor();
+  await page.getByText("Namespace listeners: 1 up to date").waitFor();
+  await page.getByRole("row", { name: /synonyms.*1 via folder/ }).waitFor();
   await visitor.go("/ns/whole/configs?in=search");
-  await page.getByRole("row", { name: /synonyms.*1 by folder/ }).waitFor();
+  await page.getByRole("row", { name: /synonyms.*1 via folder/ }).waitFor();
   visitor.expectNoComplaints();
 });

@@ -57,7 +57,7 @@ test("a namespace is created, described anew and deleted with all that is in it"
   await page.getByRole("button", { name: "New namespace" }).click();
   await page.getByRole("dialog").getByRole("textbox", { name: /^Name/ }).fill("search");
   await page.getByRole("textbox", { name: "Description" }).fill("indexes");
-  await page.getByLabel("Releases kept of an item").fill("20");
+  await page.getByLabel("Maximum releases per item").fill("20");
   await page.getByRole("button", { name: "Create" }).click();
   await page.getByRole("row", { name: /search indexes/ }).waitFor();
   await visitor.inspect("namespaces");
@@ -65,21 +65,19 @@ test("a namespace is created, described anew and deleted with all that is in it"
   await page.getByRole("button", { name: "Edit search" }).click();
   await page.getByRole("textbox", { name: "Description" }).fill("indexes and synonyms");
   await page.getByRole("button", { name: "Save" }).click();
-  await page
-    .getByRole("row", { name: /search indexes and synonyms .*the last 20 releases/ })
-    .waitFor();
+  await page.getByRole("row", { name: /search indexes and synonyms .*20 releases/ }).waitFor();
   expect(await stage.muster.call("GET", "namespaces/search")).toMatchObject({
     description: "indexes and synonyms",
     history: { releasesMax: 20, days: null },
   });
 
   await page.getByRole("button", { name: "Delete search" }).click();
-  await page.getByText(/goes at once: 0 items/).waitFor();
+  await page.getByText(/its contents: 0 items/).waitFor();
   await publish("search", "synonyms.txt", "tv, television");
   await page.getByLabel("Type search to confirm").fill("search");
   await page.getByRole("dialog").getByRole("button", { name: "Delete" }).click();
-  await page.getByText(/has changed meanwhile/).waitFor();
-  await page.getByText(/goes at once: 1 item /).waitFor();
+  await page.getByText(/contents changed/).waitFor();
+  await page.getByText(/its contents: 1 item /).waitFor();
   await page.getByRole("dialog").getByRole("button", { name: "Delete" }).click();
   await page.getByRole("dialog").waitFor({ state: "detached" });
   await page.getByRole("row", { name: /search/ }).waitFor({ state: "detached" });
@@ -92,8 +90,8 @@ test("folders open where they are, and tell of their items", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/ns/store/configs");
-  await page.getByRole("button", { name: "checkout, a folder" }).click();
-  await page.getByRole("button", { name: "eu, a folder" }).click();
+  await page.getByRole("button", { name: "Folder checkout" }).click();
+  await page.getByRole("button", { name: "Folder eu" }).click();
   await page
     .getByRole("row", { name: /application-prod.yaml YAML 15 B .* by ann .*team-pay/ })
     .waitFor();
@@ -104,9 +102,9 @@ test("folders open where they are, and tell of their items", async () => {
   await publish("store", "checkout/eu/taxes.json", "{}", "author=dan");
   await page.getByRole("row", { name: /taxes.json JSON 2 B .* by dan/ }).waitFor();
 
-  await page.getByRole("link", { name: "only this: checkout" }).click();
+  await page.getByRole("link", { name: "Open checkout" }).click();
   await page.getByRole("heading", { name: "checkout" }).waitFor();
-  await page.getByRole("button", { name: "search, a folder" }).waitFor({ state: "detached" });
+  await page.getByRole("button", { name: "Folder search" }).waitFor({ state: "detached" });
   visitor.expectNoComplaints();
 });
 
@@ -132,11 +130,11 @@ test("items are found by name, by content and by label", async () => {
   const { page } = visitor;
   const rows = page.getByRole("table", { name: "Items" }).getByRole("link", { name: /\./ });
   await visitor.go("/ns/store/configs");
-  await page.getByRole("button", { name: "checkout, a folder" }).waitFor();
+  await page.getByRole("button", { name: "Folder checkout" }).waitFor();
   await page.keyboard.press("/");
   await page.keyboard.type("APPLICATION");
   await expect.poll(() => rows.allTextContents()).toHaveLength(4);
-  await page.getByLabel("Find in contents").fill("pool: 64");
+  await page.getByLabel("Search content").fill("pool: 64");
   await expect.poll(() => rows.allTextContents()).toEqual(["checkout/application-prod.yaml"]);
 
   await visitor.go("/ns/store/configs?label=team%3Dpay");

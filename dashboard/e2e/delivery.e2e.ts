@@ -22,13 +22,13 @@ async function say(client: string, failed?: string): Promise<void> {
   await stage.muster.call("PUT", report, undefined, { "Muster-Client": client });
 }
 
-test("one sees who has which revision, who could not apply it, and what they had before", async () => {
+test("shows each client's release, failures and earlier deliveries", async () => {
   await stage.muster.call("PUT", "namespaces/shop");
   await publish("pool: 8\n");
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go(`/ns/shop/configs/${NAME}?tab=delivery`);
-  await page.getByRole("heading", { name: "Nobody with a name has it" }).waitFor();
+  await page.getByRole("heading", { name: "No deliveries yet" }).waitFor();
   await visitor.inspect("item-delivery-none");
 
   await read("cart-1");
@@ -40,16 +40,16 @@ test("one sees who has which revision, who could not apply it, and what they had
   await publish("pool: 16\n");
   await read("cart-1");
   await page.getByRole("row", { name: /cart-1 release 2 received/ }).waitFor();
-  await page.getByRole("row", { name: /cart-2 release 1 behind failed/ }).waitFor();
+  await page.getByRole("row", { name: /cart-2 release 1 outdated failed/ }).waitFor();
   const cart = page.getByRole("row", { name: /cart-1/ });
   await cart.getByRole("button", { name: "Details" }).click();
-  const before = page.getByRole("list", { name: "What cart-1 had before" });
+  const before = page.getByRole("list", { name: "Earlier deliveries to cart-1" });
   await before.getByText("release 1 applied").waitFor();
   await visitor.inspect("item-delivery");
 
-  await page.getByRole("button", { name: "failed 1" }).click();
+  await page.getByRole("button", { name: "Failed 1" }).click();
   await expect.poll(() => page.getByRole("row", { name: /cart-1/ }).count()).toBe(0);
-  await page.getByRole("button", { name: "all 2" }).click();
+  await page.getByRole("button", { name: "All 2" }).click();
   await page.getByRole("button", { name: "release 2" }).click();
   await page.getByRole("row", { name: /cart-1 release 2/ }).waitFor();
   await expect.poll(() => page.getByRole("row", { name: /cart-2/ }).count()).toBe(0);

@@ -11,7 +11,7 @@ export async function write(page: Page, name: string, text: string): Promise<voi
 /** Says why, and does what a dialog asks about. */
 export async function agree(page: Page, action: string, why?: string): Promise<void> {
   const dialog = page.getByRole("dialog");
-  if (why !== undefined) await dialog.getByLabel("Why").fill(why);
+  if (why !== undefined) await dialog.getByLabel("Message").fill(why);
   await dialog.getByRole("button", { name: action }).click();
   await dialog.waitFor({ state: "detached" });
 }

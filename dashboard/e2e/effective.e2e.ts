@@ -33,13 +33,13 @@ async function fill(): Promise<void> {
   }
 }
 
-test("each value tells where it comes from, what it overrides and whom it matters to", async () => {
+test("shows the source, overrides and usages of each value", async () => {
   await fill();
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/ns/shop/effective");
-  await page.getByRole("button", { name: "search" }).waitFor();
-  await page.getByLabel("Where is a key defined?").fill("log.level");
+  await page.getByRole("button", { name: "search", exact: true }).waitFor();
+  await page.getByLabel("Property key").fill("log.level");
   await page.keyboard.press("Enter");
   await page.getByRole("link", { name: "application-prod.yaml:1" }).waitFor();
   await visitor.inspect("effective-begin");
@@ -50,7 +50,7 @@ test("each value tells where it comes from, what it overrides and whom it matter
   await page
     .getByRole("row", { name: /timeout 2 checkout\/application-prod.yaml:2 5 application.yaml/ })
     .waitFor();
-  await page.getByText("1 reference with no value here").waitFor();
+  await page.getByText("1 unresolved reference").waitFor();
   await visitor.inspect("effective");
 
   await page.getByRole("button", { name: "db.host" }).click();
@@ -59,7 +59,7 @@ test("each value tells where it comes from, what it overrides and whom it matter
   await panel.getByText(/jdbc:postgresql/).waitFor();
   await visitor.inspect("effective-key");
 
-  await page.getByLabel("Find keys and values").fill("prod-db");
+  await page.getByLabel("Search keys and values").fill("prod-db");
   await page.getByText("2 properties", { exact: true }).waitFor();
   visitor.expectNoComplaints();
 });
@@ -68,7 +68,7 @@ test("two configurations side by side show what differs, also after a change", a
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/ns/shop/effective?app=checkout");
-  await page.getByRole("button", { name: "Compare with another" }).click();
+  await page.getByRole("button", { name: "Compare" }).click();
   const right = page.getByRole("group", { name: "Right" });
   await right.getByLabel("Application").fill("");
   // So slow that one types into the next field before the last one is drawn.
@@ -81,13 +81,13 @@ test("two configurations side by side show what differs, also after a change", a
   await right.getByLabel("Profiles").fill("prod");
   await page.getByRole("row", { name: "log.level differs info warn" }).waitFor();
   await visitor.inspect("effective-compared");
-  await page.getByText("Only what differs").click();
+  await page.getByText("Differences only").click();
   await page.getByRole("row", { name: /payment.provider/ }).waitFor({ state: "detached" });
 
   const changed = "namespaces/shop/configs/application-prod.yaml";
   await stage.muster.call("PUT", changed, "log.level: warn\ncache: on\n", {
     "Content-Type": "application/yaml",
   });
-  await page.getByRole("row", { name: "cache only right – on" }).waitFor();
+  await page.getByRole("row", { name: "cache right only – on" }).waitFor();
   visitor.expectNoComplaints();
 });

@@ -52,7 +52,7 @@ test("a change is published with its diff seen, its author and its reason", asyn
   await visitor.inspect("item-publish");
   // One below the other, the two texts are one pane.
   await page.setViewportSize(NARROW);
-  await dialog.getByText("Published → Yours", { exact: true }).waitFor();
+  await dialog.getByText("Published → Draft", { exact: true }).waitFor();
   await page.setViewportSize(WIDE);
   await agree(page, "Publish", "the sale begins");
 
@@ -73,7 +73,7 @@ test("what is not of its format is refused, shown at its line, and kept", async 
   await page.keyboard.press("Control+s");
   // The server may have told before it was asked to publish.
   await agree(page, "Publish");
-  await page.getByText("This was not published").waitFor();
+  await page.getByText("Publish failed").waitFor();
   await page.getByRole("button", { name: "Line 15" }).click();
   await visitor.inspect("item-content");
   expect(await published(name)).toBe(APPLICATION);
@@ -93,15 +93,15 @@ test("who publishes over somebody else's change merges both", async () => {
   await visitor.go(`/ns/shop/configs/${name}`);
   await write(page, name, APPLICATION.replace("pool: 8", "pool: 16"));
   await publish(name, APPLICATION.replace("retries: 3", "retries: 5"), "bob", "acme is slow");
-  await page.getByText("Somebody was faster").waitFor();
+  await page.getByRole("button", { name: "Merge" }).waitFor();
   await page.keyboard.press("Control+s");
 
   const dialog = page.getByRole("dialog");
-  await dialog.getByText("Published now").waitFor();
+  await dialog.getByText("Current release").waitFor();
   await dialog.getByText("retries: 5").first().waitFor();
   await visitor.inspect("item-merge");
   await dialog.getByRole("button", { name: "Continue" }).click();
-  await dialog.getByLabel("Why").waitFor();
+  await dialog.getByLabel("Message").waitFor();
   await agree(page, "Publish", "both");
   await expect.poll(() => published(name)).toContain("pool: 16");
   expect(await published(name)).toContain("retries: 5");
@@ -135,13 +135,13 @@ test("lines that both added at one place are all published", async () => {
 
   const dialog = page.getByRole("dialog");
   const proceed = dialog.getByRole("button", { name: "Continue" });
-  await dialog.getByRole("group", { name: "Both of you changed this" }).waitFor();
+  await dialog.getByRole("group", { name: "Conflict" }).waitFor();
   expect(await proceed.isDisabled()).toBe(true);
   await dialog.getByRole("radio", { name: "Both" }).check();
-  await dialog.getByText("Published now").waitFor();
+  await dialog.getByText("Current release").waitFor();
   await visitor.inspect("item-clash");
   await proceed.click();
-  await dialog.getByLabel("Why").waitFor();
+  await dialog.getByLabel("Message").waitFor();
   await agree(page, "Publish");
   await expect.poll(() => published(name)).toBe(`${APPLICATION}theirs: 1\nmine: 1\n`);
   visitor.expectNoComplaints();
@@ -165,10 +165,10 @@ test("an old release is published again after a look at what that changes", asyn
     .waitFor();
   // What comes meanwhile is not replaced before it was looked at.
   await publish(name, APPLICATION.replace("threads: 64", "threads: 60"), "bob", "mended");
-  await page.getByRole("dialog").getByText("Somebody was faster").waitFor();
+  await page.getByRole("button", { name: "Compare with latest" }).waitFor();
   const rollBack = page.getByRole("dialog").getByRole("button", { name: "Roll back" });
   expect(await rollBack.isDisabled()).toBe(true);
-  await page.getByRole("button", { name: "Compare with that" }).click();
+  await page.getByRole("button", { name: "Compare with latest" }).click();
   await agree(page, "Roll back", "too many");
   await page.getByRole("button", { name: /5 rolled back to 1/ }).waitFor();
   expect(await published(name)).toBe(APPLICATION);
@@ -185,19 +185,19 @@ test("an item is described, deleted by its name, and restored", async () => {
   await page.getByLabel("Owner").fill("team-pay");
   await page.getByLabel("Labels").fill("team=pay, zone=eu");
   await stage.muster.call("PUT", `namespaces/shop/metadata/${name}`, { owner: "team-ops" });
-  await page.getByText("Somebody has made it “team-ops” meanwhile").waitFor();
+  await page.getByText("Another user changed this to “team-ops”").waitFor();
   await page.getByRole("button", { name: "Save" }).click();
-  await page.getByText("The details are saved").waitFor();
+  await page.getByText("Metadata saved").waitFor();
   await visitor.inspect("item-details");
   expect(await stage.muster.call("GET", `namespaces/shop/metadata/${name}`)).toMatchObject({
     owner: "team-pay",
     labels: { team: "pay", zone: "eu" },
   });
 
-  await page.getByRole("button", { name: "Delete this item" }).click();
+  await page.getByRole("button", { name: "Delete item" }).click();
   await page.getByLabel(`Type ${name} to confirm`).fill(name);
   await page.getByRole("dialog").getByRole("button", { name: "Delete" }).click();
-  await page.getByText("This item is deleted").waitFor();
+  await page.getByText("This item was deleted").waitFor();
   await expect(published(name)).rejects.toThrow("unknown-item");
 
   await page.getByRole("button", { name: "Restore release 3" }).click();
@@ -213,7 +213,7 @@ test("a release that comes while one deletes the item is not deleted unseen", as
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go(`/ns/shop/configs/${name}?tab=details`);
-  await page.getByRole("button", { name: "Delete this item" }).click();
+  await page.getByRole("button", { name: "Delete item" }).click();
   await page.getByLabel(`Type ${name} to confirm`).fill(name);
   const dialog = page.getByRole("dialog");
   const button = dialog.getByRole("button", { name: "Delete" });
@@ -225,7 +225,7 @@ test("a release that comes while one deletes the item is not deleted unseen", as
   await visitor.inspect("item-delete");
   await dialog.getByRole("button", { name: "Go on all the same" }).click();
   await button.click();
-  await page.getByText("This item is deleted").waitFor();
+  await page.getByText("This item was deleted").waitFor();
   visitor.expectNoComplaints();
 });
 
@@ -240,10 +240,10 @@ test("a secret is created, and shown to who asks for it", async () => {
     .getByLabel(/^Secret/)
     .check();
   await agree(page, "Create");
-  await page.getByText("This is secret").waitFor();
+  await page.getByText("Secret content is hidden").waitFor();
   await visitor.inspect("item-secret");
   expect(await page.getByText("hunter2").count()).toBe(0);
-  await page.getByRole("button", { name: "Show it" }).click();
+  await page.getByRole("button", { name: "Reveal" }).click();
   await page.getByText("hunter2").waitFor();
   visitor.expectNoComplaints();
 });

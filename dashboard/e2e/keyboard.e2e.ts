@@ -67,11 +67,11 @@ test("a namespace and its first item are made without a mouse", async () => {
   await reach(page, "Content of lions.yaml");
   await keyboard.type("count: 2");
   await keyboard.press("Control+s");
-  await expectFocus(page, /^Why/);
+  await expectFocus(page, /^Message/);
   await keyboard.press("Escape");
   await expectFocus(page, "Content of lions.yaml");
   await keyboard.press("Control+s");
-  await expectFocus(page, /^Why/);
+  await expectFocus(page, /^Message/);
   await keyboard.press("Enter");
   await page.getByText("release 1").waitFor();
   await expectFocus(page, "Content of lions.yaml");
@@ -106,9 +106,9 @@ test("Escape leaves an editor, and not the dialog around it", async () => {
   await keyboard.press("Control+End");
   await keyboard.type("e: 1");
   await stage.muster.call("PUT", item, "a: 2\nb: 1\nc: 1\nd: 1\n");
-  await page.getByText("Somebody was faster").waitFor();
+  await page.getByRole("button", { name: "Merge" }).waitFor();
   await keyboard.press("Control+s");
-  const merged = "To be published: both changes";
+  const merged = "Result: both changes";
   await page.getByRole("textbox", { name: merged }).waitFor();
   await reach(page, merged);
   await keyboard.press("Control+f");
@@ -121,7 +121,7 @@ test("Escape leaves an editor, and not the dialog around it", async () => {
   await keyboard.press("Tab");
   await expectFocus(page, "Continue");
   await keyboard.press("Enter");
-  await expectFocus(page, /^Why/);
+  await expectFocus(page, /^Message/);
   await keyboard.press("Enter");
   await expect.poll(() => stage.muster.call("GET", item)).toBe("a: 2\nb: 1\nc: 1\nd: 1\ne: 10");
   visitor.expectNoComplaints();

@@ -72,7 +72,7 @@ test("two items are changed together once somebody else has approved it", async 
   const ann = await stage.visitor();
   await write(ann, "limits.yaml", "max: 9\n");
   await ann.page.getByLabel("Your name").fill("ann");
-  await ann.page.getByLabel("Why").fill("the sale");
+  await ann.page.getByLabel("Message").fill("the sale");
   await agree(ann.page, "Request");
   await ann.page.getByRole("heading", { name: "Change request 1" }).waitFor();
   await write(ann, "banner.txt", "Sale!\n");
@@ -164,9 +164,9 @@ test("once it is approved, a change is given to some clients first", async () =>
   const { page } = visitor;
   await write(visitor, "pool.yaml", "size: 16\n");
   const dialog = page.getByRole("dialog");
-  await dialog.getByLabel("Give it to some clients first").check();
-  const steps = dialog.getByLabel("Which clients");
-  const labels = dialog.getByLabel("Only those with labels");
+  await dialog.getByLabel("Roll out as a canary").check();
+  const steps = dialog.getByLabel("Canary target");
+  const labels = dialog.getByLabel("Label selector");
   await steps.fill("5:10m,25");
   await dialog.getByRole("button", { name: "Request" }).click();
   await dialog.getByText("100, as in 5:10m,25:1h,100").waitFor();
@@ -187,7 +187,7 @@ test("once it is approved, a change is given to some clients first", async () =>
   expect(await published("pool.yaml")).toContain("size: 8");
   await page.getByRole("link", { name: "pool.yaml" }).click();
   await page.getByRole("tab", { name: /Rollout/ }).click();
-  await page.getByText("Of those with zone=a").waitFor();
+  await page.getByText("clients matching zone=a").waitFor();
   visitor.expectNoComplaints();
 });
 
@@ -196,8 +196,8 @@ test("who may change a namespace, and when, is set where it is described", async
   const { page } = visitor;
   await visitor.go("/namespaces");
   await page.getByRole("button", { name: "Edit store" }).click();
-  await page.getByLabel("Approvals that a change needs").fill("2");
-  await page.getByRole("button", { name: "Add a freeze" }).click();
+  await page.getByLabel("Required approvals").fill("2");
+  await page.getByRole("button", { name: "Add freeze window" }).click();
   await page.getByLabel("From 1").fill("2090-12-20T00:00");
   await page.getByLabel("Until 1").fill("2091-01-02T00:00");
   await page.getByLabel("Reason 1").fill("end of the year");

@@ -105,12 +105,12 @@ test("who may not reveal a secret sees that there is one, and no more", async ()
   await page.getByRole("button", { name: "I have a token" }).click();
   await page.getByLabel("Token").fill(String(token));
   await page.keyboard.press("Enter");
-  await page.getByText("None of your roles gives that").waitFor();
+  await page.getByText("You need the reveal permission").waitFor();
   await visitor.inspect("item-secret-denied");
   await page.getByRole("tab", { name: "History" }).click();
   await page.getByRole("list", { name: "Releases" }).waitFor();
-  await page.getByText("None of your roles gives that").waitFor();
-  expect(await page.getByRole("button", { name: "Show it" }).count()).toBe(0);
+  await page.getByText("You need the reveal permission").waitFor();
+  expect(await page.getByRole("button", { name: "Reveal" }).count()).toBe(0);
   expect(await page.getByText("hunter").count()).toBe(0);
   visitor.expectNoComplaints();
 });

@@ -16,14 +16,14 @@ export function ClientTable({ clients }: { clients: readonly Client[] }) {
     <Table aria-label="Clients" variant="compact" gridBreakPoint="">
       <Thead>
         <Tr>
-          <Th screenReaderText="What it follows" />
+          <Th screenReaderText="Details" />
           <Th>Client</Th>
           <Th className="muster-wide">Address</Th>
-          <Th className="muster-wide">Agent</Th>
+          <Th className="muster-wide">User agent</Th>
           <Th className="muster-wide">Node</Th>
           <Th className="muster-wide">Connection</Th>
-          <Th>Follows</Th>
-          <Th>State</Th>
+          <Th>Watches</Th>
+          <Th>Status</Th>
         </Tr>
       </Thead>
       {clients.map((client, index) => {
@@ -58,7 +58,7 @@ export function ClientTable({ clients }: { clients: readonly Client[] }) {
               <Td>
                 {client.behind > 0 ? (
                   <Label isCompact color="orange">
-                    {whole(client.behind)} behind
+                    {whole(client.behind)} outdated
                   </Label>
                 ) : (
                   <Label isCompact color="green" variant="outline">
@@ -94,7 +94,7 @@ function Connection({ client }: { client: Client }) {
     how
   ) : (
     <span className="muster-subtle">
-      {how}, heard {duration(client.heardSecondsAgo * 1000)} ago
+      {how}, last seen {duration(client.heardSecondsAgo * 1000)} ago
     </span>
   );
 }

@@ -21,9 +21,9 @@ export function ClientsPage() {
   return (
     <Screen title="Clients">
       <div className="clients-bar">
-        <Find label="Name, address or agent" value={search} onChange={setSearch} />
+        <Find label="Search by name, address or user agent" value={search} onChange={setSearch} />
         <Switch
-          label="Only those behind"
+          label="Outdated only"
           isChecked={behind}
           onChange={(_, checked) => setOnly(checked ? "behind" : "")}
         />
@@ -36,7 +36,7 @@ export function ClientsPage() {
                 component="p"
                 isInline
                 variant="warning"
-                title={`${list.silentNodes.join(", ")} did not answer: clients there are missing`}
+                title={`No response from ${list.silentNodes.join(", ")}. This list may be incomplete.`}
               />
             )}
             {list.notKept > 0 && (
@@ -44,17 +44,17 @@ export function ClientsPage() {
                 component="p"
                 isInline
                 variant="info"
-                title={`${counted(list.notKept, "request")} more than the nodes can remember`}
+                title={`Tracking limit reached: ${counted(list.notKept, "request")} not shown`}
               />
             )}
             {list.clients.length === 0 ? (
-              <Nobody searched={search !== ""} behind={behind} />
+              <NoClients searched={search !== ""} behind={behind} />
             ) : (
               <>
                 <ClientTable clients={list.clients} />
                 <p className="muster-subtle">
                   {list.total > list.clients.length
-                    ? `The first ${whole(list.clients.length)} of ${whole(list.total)}, furthest behind first. Search to see others.`
+                    ? `Showing ${whole(list.clients.length)} of ${whole(list.total)}, most outdated first. Search to narrow the list.`
                     : counted(list.total, "client")}
                 </p>
               </>
@@ -66,16 +66,15 @@ export function ClientsPage() {
   );
 }
 
-function Nobody({ searched, behind }: { searched: boolean; behind: boolean }) {
-  if (searched)
-    return <Teach title="No such client">Nobody who listens is called like that.</Teach>;
-  if (behind) return <Teach title="Nobody is behind">All that listen have the newest.</Teach>;
+function NoClients({ searched, behind }: { searched: boolean; behind: boolean }) {
+  if (searched) return <Teach title="No matching clients">Try a different search or filter.</Teach>;
+  if (behind) return <Teach title="No outdated clients">All clients are up to date.</Teach>;
   return (
     <Teach
-      title="Nobody listens"
+      title="No connected clients"
       curl="curl -N $api/namespaces/shop/configs -H 'Accept: text/event-stream' -H 'Muster-Client: me'"
     >
-      Whoever waits for changes by a long poll or a stream is listed here. Try it:
+      Clients appear here while they watch for changes with a long poll or a stream. For example:
     </Teach>
   );
 }

@@ -9,13 +9,13 @@ import type { Follows } from "./api";
 /** What a client follows, and how much of it it has. */
 export function Followed({ some }: { some: readonly Follows[] }) {
   return (
-    <Table aria-label="What it follows" variant="compact" borders={false} gridBreakPoint="">
+    <Table aria-label="Watches" variant="compact" borders={false} gridBreakPoint="">
       <Thead>
         <Tr>
-          <Th>Follows</Th>
-          <Th>Has</Th>
-          <Th>Newest</Th>
-          <Th>State</Th>
+          <Th>Resource</Th>
+          <Th>Client revision</Th>
+          <Th>Latest revision</Th>
+          <Th>Status</Th>
         </Tr>
       </Thead>
       <Tbody>
@@ -28,17 +28,17 @@ export function Followed({ some }: { some: readonly Follows[] }) {
               <Td modifier="breakWord">
                 <Link to={to}>{name}</Link>
               </Td>
-              <Td>{has === 0 ? "nothing" : whole(has)}</Td>
-              <Td>{each.current === 0 ? "gone" : whole(each.current)}</Td>
+              <Td>{has === 0 ? "none" : whole(has)}</Td>
+              <Td>{each.current === 0 ? "not found" : whole(each.current)}</Td>
               <Td>
                 {!each.behind ? (
                   "up to date"
                 ) : (
                   <Label isCompact color="orange">
-                    behind{" "}
+                    outdated{" "}
                     {each.sinceMillis !== undefined && (
                       <>
-                        since <When at={each.sinceMillis} />
+                        (changed <When at={each.sinceMillis} />)
                       </>
                     )}
                   </Label>
@@ -61,7 +61,7 @@ function targetOf({ namespace, item, prefix, service }: Follows) {
   }
   return item === undefined
     ? {
-        name: `all of ${namespace}/${prefix ?? ""}`,
+        name: `all items in ${namespace}/${prefix ?? ""}`,
         to: `/ns/${encodeURIComponent(namespace)}/configs`,
       }
     : { name: `${namespace}/${item}`, to: itemAddress(namespace, item) };

@@ -57,7 +57,7 @@ export function ConfigsPage() {
       labels={
         followed && (
           <span className="muster-subtle">
-            followed as a whole: <Listeners line={followed} />
+            {folder === "" ? "Namespace" : "Folder"} listeners: <Listeners line={followed} />
           </span>
         )
       }
@@ -69,7 +69,7 @@ export function ConfigsPage() {
                 Export
               </Button>
               <Button variant="link" onClick={open(CopyDialog)}>
-                Copy to …
+                Copy to…
               </Button>
             </>
           )}
@@ -81,10 +81,10 @@ export function ConfigsPage() {
       }
     >
       <div className="config-filters">
-        <Find label="Find by name" value={search} onChange={setSearch} />
+        <Find label="Search by name" value={search} onChange={setSearch} />
         <SearchInput
-          aria-label="Find in contents"
-          placeholder="Find in contents"
+          aria-label="Search content"
+          placeholder="Search content"
           value={content}
           onChange={(_, value) => setContent(value)}
           onClear={() => setContent("")}
@@ -97,7 +97,7 @@ export function ConfigsPage() {
           onClear={() => setLabel("")}
         />
         {!filtered && (
-          <ToggleGroup aria-label="Shown as">
+          <ToggleGroup aria-label="View">
             {VIEWS.map(([name, text]) => (
               <ToggleGroupItem
                 key={name}

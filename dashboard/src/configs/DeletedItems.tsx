@@ -32,12 +32,12 @@ export function DeletedItems({ namespace }: { namespace: string }) {
         ),
       },
       {
-        name: "Why",
+        name: "Message",
         wideOnly: true,
         cell: ({ message }) => <span title={message}>{message}</span>,
       },
       {
-        name: "Back",
+        name: "Actions",
         width: "8.5rem",
         cell: (item) => <Restore namespace={namespace} gone={item} />,
       },
@@ -48,9 +48,9 @@ export function DeletedItems({ namespace }: { namespace: string }) {
     <Loaded query={gone}>
       {() =>
         rows.length === 0 && !gone.hasNextPage ? (
-          <EmptyState titleText="Nothing was deleted" headingLevel="h2" variant="sm">
+          <EmptyState titleText="No deleted items" headingLevel="h2" variant="sm">
             <EmptyStateBody>
-              Deleted items keep their history for a while, and can be restored from here.
+              Deleted items can be restored here until their retention period ends.
             </EmptyStateBody>
           </EmptyState>
         ) : (
@@ -72,12 +72,12 @@ export function DeletedItems({ namespace }: { namespace: string }) {
 function Restore({ namespace, gone }: { namespace: string; gone: Gone }) {
   const restoring = useMutation({
     mutationFn: () => restore(namespace, gone),
-    onSuccess: () => notify(`${gone.name} is there again`),
-    onError: (problem) => notify(`${gone.name}: ${problem.message}`, "danger"),
+    onSuccess: () => notify(`Restored ${gone.name}`),
+    onError: (problem) => notify(`Could not restore ${gone.name}: ${problem.message}`, "danger"),
   });
-  if (restoring.isSuccess) return <Link to={itemAddress(namespace, gone.name)}>look</Link>;
+  if (restoring.isSuccess) return <Link to={itemAddress(namespace, gone.name)}>View</Link>;
   return gone.restorable === undefined ? (
-    <span className="muster-subtle">not kept</span>
+    <span className="muster-subtle">Not restorable</span>
   ) : (
     <Button
       variant="secondary"

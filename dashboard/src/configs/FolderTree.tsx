@@ -105,10 +105,10 @@ function TreeName({
     return (
       <span className="config-node" style={indent}>
         {row.kind === "loading" ? (
-          <Spinner size="md" aria-label="Reading" />
+          <Spinner size="md" aria-label="Loading" />
         ) : (
           <Button variant="link" isInline onClick={() => onMore(row.path)}>
-            Show more of this folder
+            Show more
           </Button>
         )}
       </span>
@@ -123,7 +123,7 @@ function TreeName({
           type="button"
           className="config-toggle"
           aria-expanded={isOpen}
-          aria-label={`${child.name}, a folder`}
+          aria-label={`Folder ${child.name}`}
           onClick={() => onToggle(path)}
         >
           {isOpen ? <AngleDownIcon /> : <AngleRightIcon />}
@@ -153,10 +153,10 @@ function TreeName({
           {followed && <Listeners line={followed} />}
           <Link
             className="config-enter"
-            aria-label={`only this: ${child.name}`}
+            aria-label={`Open ${child.name}`}
             to={`/ns/${encodeURIComponent(namespace)}/configs?${new URLSearchParams({ in: path }).toString()}`}
           >
-            only this
+            Open
           </Link>
         </>
       )}

@@ -55,10 +55,9 @@ export function ItemList({
     <Loaded query={items}>
       {() =>
         rows.length === 0 && !hasNextPage ? (
-          <EmptyState titleText="Nothing found" headingLevel="h2" variant="sm">
+          <EmptyState titleText="No matching items" headingLevel="h2" variant="sm">
             <EmptyStateBody>
-              No item has all of this. Contents are searched for exactly what you type, names
-              whatever their case.
+              No item matches all filters. Content search is case-sensitive; name search is not.
             </EmptyStateBody>
           </EmptyState>
         ) : (
@@ -72,9 +71,9 @@ export function ItemList({
             />
             <p className="config-count" role="status">
               {hasNextPage
-                ? `${counted(rows.length, "item")} so far; more come as you scroll`
+                ? `${counted(rows.length, "item")} loaded. Scroll for more.`
                 : counted(rows.length, "item")}{" "}
-              {isFetching && <Spinner size="sm" aria-label="Reading" />}
+              {isFetching && <Spinner size="sm" aria-label="Loading" />}
             </p>
           </>
         )

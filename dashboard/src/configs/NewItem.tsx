@@ -23,7 +23,7 @@ export function NewItem({
   return (
     <FormDialog
       title="New item"
-      action="Write its content"
+      action="Continue"
       isReady={typed && name !== "" && fault === ""}
       onSubmit={() => void navigate(`${itemAddress(namespace, name)}?new=true`)}
       onClose={onClose}
@@ -43,7 +43,7 @@ export function NewItem({
           onChange={(_, value) => setName(value)}
         />
         <Hint variant={fault === "" ? "default" : "error"}>
-          {fault || "Slashes make folders; the ending tells the format."}
+          {fault || "Use slashes for folders. The file extension sets the format."}
         </Hint>
       </FormGroup>
     </FormDialog>

@@ -23,11 +23,11 @@ export function NoItems({
       curl={`curl -X PUT $api/namespaces/${encodeURIComponent(namespace)}/configs/checkout/application.yaml --data-binary 'payment: card'`}
     >
       <p>
-        An item is a text with a name, such as checkout/application.yaml. Applications read it, and
-        are told when it changes.
+        An item is a configuration file, such as checkout/application.yaml. Applications read it and
+        are notified when it changes.
       </p>
       <p className="config-begin">
-        <Button onClick={onNew}>Write the first item</Button>{" "}
+        <Button onClick={onNew}>Create item</Button>{" "}
         <Button variant="secondary" onClick={onImport}>
           Import from Nacos, Consul, Apollo or files
         </Button>

@@ -16,7 +16,7 @@ export function RolloutState({
 }) {
   const { state, percent, where } = rollout;
   const isOfAll = where === "" && (percent > 0 || namedOf(rollout).length === 0);
-  const share = isOfAll ? `${percent} %` : "some clients";
+  const share = isOfAll ? `${percent}%` : "targeted";
   const isCompact = prefix !== "";
   if (state === "halted") {
     return (
@@ -29,8 +29,7 @@ export function RolloutState({
   return (
     <Label color={isPaused ? "orange" : "blue"} isCompact={isCompact}>
       {prefix}
-      {isPaused && "paused at "}
-      {share}
+      {isPaused ? `paused (${share})` : share}
     </Label>
   );
 }

@@ -138,7 +138,7 @@ function settled(signal: AbortSignal): Promise<void> {
     const timer = setTimeout(resolve, SETTLED_MILLIS);
     signal.addEventListener("abort", () => {
       clearTimeout(timer);
-      reject(new DOMException("nobody looks any more", "AbortError"));
+      reject(new DOMException("The request was cancelled.", "AbortError"));
     });
   });
 }

@@ -50,7 +50,7 @@ export function Listeners({ line }: { line: Line }) {
   if (line.behind === 0) return <>{whole(line.listeners)} up to date</>;
   return (
     <Label isCompact status="warning">
-      {whole(line.behind)} of {whole(line.listeners)} behind
+      {whole(line.behind)} of {whole(line.listeners)} outdated
     </Label>
   );
 }
@@ -59,7 +59,7 @@ function ListenersOfItem({ listening, name }: { listening: Listening; name: stri
   const line = listening.items.get(name);
   if (line !== undefined) return <Listeners line={line} />;
   const others = countByPrefix(listening, name);
-  if (others > 0) return <span className="muster-subtle">{whole(others)} by folder</span>;
+  if (others > 0) return <span className="muster-subtle">{whole(others)} via folder</span>;
   return listening.complete && <span className="muster-subtle">none</span>;
 }
 
@@ -73,7 +73,7 @@ function Labels({ labels }: { labels: Readonly<Record<string, string>> }) {
       <Link
         key={name}
         className="config-label"
-        title={`All with ${label}`}
+        title={`Filter by ${label}`}
         to={{ pathname, search: `?${new URLSearchParams({ label }).toString()}` }}
       >
         {label}
@@ -125,7 +125,7 @@ export function aboutColumns<T>(
       },
     },
     {
-      name: "Last change",
+      name: "Last modified",
       width: "minmax(9rem, 11rem)",
       cell: (row) => {
         const entry = entryOf(row);

@@ -28,9 +28,10 @@ export function prefixOf(folder: string): string {
 /** Why something cannot be an item's name; "" if it can. The server has the last word. */
 export function faultOf(name: string): string {
   if (name === "") return "";
-  if (name.startsWith("/") || name.endsWith("/")) return "A name neither begins nor ends with /.";
+  if (name.startsWith("/") || name.endsWith("/"))
+    return "The name must not start or end with a slash.";
   if (name.split("/").some((part) => part === "" || part === "." || part === "..")) {
-    return "Each part between slashes needs a name.";
+    return 'Path segments must not be empty, "." or "..".';
   }
   return "";
 }

@@ -70,14 +70,14 @@ export function EffectivePage() {
       actions={
         one.app !== "" && (
           <Button variant="secondary" onClick={compare}>
-            {isComparing ? "One alone" : "Compare with another"}
+            {isComparing ? "Stop comparing" : "Compare"}
           </Button>
         )
       }
     >
       <div className={isComparing ? "effective-sides" : ""}>
         <AskedFields
-          of={isComparing ? "Left" : "Whose"}
+          of={isComparing ? "Left" : "Selection"}
           asked={one}
           known={known}
           onChange={changeOne}
@@ -144,7 +144,7 @@ function Shown({
   return (
     <div aria-busy={isOld}>
       <div className="effective-find">
-        <Find label="Find keys and values" value={search} onChange={onSearch} />
+        <Find label="Search keys and values" value={search} onChange={onSearch} />
       </div>
       <Loaded query={left}>
         {(configuration) =>
@@ -178,10 +178,10 @@ function One({
   if (configuration.layers.length === 0) {
     return (
       <Teach
-        title="Nothing applies"
+        title="No configuration for this application"
         curl={`curl -X PUT $api/namespaces/${encodeURIComponent(configuration.namespace)}/configs/${configuration.app}/application.yaml --data-binary 'timeout: 5'`}
       >
-        There is neither an application.yaml for all nor one of this application.
+        No shared or application-specific item applies. Publish one to get started:
       </Teach>
     );
   }
@@ -220,11 +220,11 @@ function Both({
       <div className="effective-find">
         <span role="status">
           {differing.length === 0
-            ? "Both are the same"
+            ? "No differences"
             : counted(differing.length, "key differs", "keys differ")}
         </span>
         <Switch
-          label="Only what differs"
+          label="Differences only"
           isChecked={only !== ""}
           onChange={(_, checked) => setOnly(checked ? "differing" : "")}
         />
@@ -248,12 +248,12 @@ function NoApp({
   const [typed, setTyped] = useState("");
   return (
     <Teach
-      title="Whose configuration?"
+      title="Select an application"
       curl={`curl "$api/namespaces/${encodeURIComponent(namespace)}/effective/${apps[0] ?? "checkout"}?profile=prod"`}
     >
       <p>
-        What an application gets is merged from its own items, those for all, and those for its
-        profiles and labels. Here is each value with the line it comes from.
+        The effective configuration merges shared, application, profile and label-specific items.
+        Each value links to the item that defines it.
       </p>
       <p className="effective-apps">
         {apps.slice(0, 12).map((app) => (
@@ -269,9 +269,9 @@ function NoApp({
           onKey(typed.trim());
         }}
       >
-        <Find label="Where is a key defined?" value={typed} onChange={setTyped} />
+        <Find label="Property key" value={typed} onChange={setTyped} />
         <Button type="submit" variant="secondary" isDisabled={typed.trim() === ""}>
-          Look
+          Find usages
         </Button>
       </form>
     </Teach>

@@ -30,7 +30,7 @@ export function KeyPanel({
         <Button variant="plain" aria-label="Close" icon={<TimesIcon />} onClick={onClose} />
       </header>
       {property && (
-        <Part title="Here" hint="">
+        <Part title="Effective value" hint="">
           <li>
             <code>{property.value || "empty"}</code>
             {property.raw !== undefined && (
@@ -44,7 +44,7 @@ export function KeyPanel({
       <Loaded query={found}>
         {({ definitions = [], references = [], affected = [], truncated }) => (
           <>
-            <Part title="Defined in" hint="No item of this namespace says it.">
+            <Part title="Defined in" hint="No definitions found.">
               {definitions.map(({ item, line, value }) => (
                 <li key={`${item}:${line}`}>
                   <Place namespace={namespace} item={item} line={line} />
@@ -52,7 +52,7 @@ export function KeyPanel({
                 </li>
               ))}
             </Part>
-            <Part title="Referred to by" hint="">
+            <Part title="Referenced by" hint="">
               {references.map(({ key, item, line, value }) => (
                 <li key={`${key} ${item}:${line}`}>
                   <Place namespace={namespace} item={item} line={line} />
@@ -62,13 +62,13 @@ export function KeyPanel({
                 </li>
               ))}
             </Part>
-            <Part title="Matters to" hint="No application is configured with it.">
+            <Part title="Used by" hint="No applications found.">
               {affected.map(({ app, profile, value, problem }) => (
                 <li key={`${app} ${profile}`}>
                   <span>
                     {app}
                     {profile !== undefined && (
-                      <span className="muster-subtle"> with {profile}</span>
+                      <span className="muster-subtle"> (profile {profile})</span>
                     )}
                   </span>
                   {value !== undefined && <code>{value || "empty"}</code>}
@@ -76,7 +76,9 @@ export function KeyPanel({
                 </li>
               ))}
             </Part>
-            {truncated && <p className="muster-subtle">There is more than the server looks at.</p>}
+            {truncated && (
+              <p className="muster-subtle">The search limit was reached. Results are incomplete.</p>
+            )}
           </>
         )}
       </Loaded>

@@ -8,7 +8,7 @@ export function Made({ configuration }: { configuration: Configuration }) {
   const { namespace, layers, ignored, unresolved } = configuration;
   return (
     <div className="effective-made">
-      <ol className="effective-layers" aria-label="Layers, a later one overrides an earlier one">
+      <ol className="effective-layers" aria-label="Layers, lowest precedence first">
         {layers.map(({ item, why }, index) => (
           <li key={`${item} ${index}`}>
             <Place namespace={namespace} item={item} />{" "}
@@ -19,7 +19,7 @@ export function Made({ configuration }: { configuration: Configuration }) {
         ))}
       </ol>
       {ignored.length > 0 && (
-        <ExpandableSection toggleText={`${counted(ignored.length, "item")} left out`}>
+        <ExpandableSection toggleText={counted(ignored.length, "ignored item")}>
           {ignored.map(({ item, reason }) => (
             <div key={item}>
               <Place namespace={namespace} item={item} />{" "}
@@ -34,9 +34,9 @@ export function Made({ configuration }: { configuration: Configuration }) {
           isExpandable
           variant="warning"
           component="h2"
-          title={`${counted(unresolved.length, "reference")} with no value here`}
+          title={counted(unresolved.length, "unresolved reference")}
         >
-          <p>They stay as they are written: clients may know environment variables or secrets.</p>
+          <p>Clients receive these unchanged and may resolve them from their environment.</p>
           {unresolved.map(({ key, reference, item, line }) => (
             <div key={`${key} ${reference}`}>
               <code>{`\${${reference}}`}</code> in <code>{key}</code>,{" "}

@@ -65,7 +65,7 @@ export function Properties({
         ),
       },
       {
-        name: "From",
+        name: "Source",
         width: "minmax(8rem, 1.2fr)",
         wideOnly: true,
         cell: ({ item, line }) => <Place namespace={namespace} item={item} line={line} />,
@@ -98,7 +98,7 @@ function Overridden({ overrides }: { overrides: Property["overrides"] }) {
   );
 }
 
-const SAID = { same: "", differs: "differs", left: "only left", right: "only right" } as const;
+const STATUS = { same: "", differs: "differs", left: "left only", right: "right only" } as const;
 
 /** Two configurations side by side. */
 export function Differences({
@@ -119,13 +119,13 @@ export function Differences({
         cell: ({ key }) => <KeyButton name={key} onKey={onKey} />,
       },
       {
-        name: "Compared",
+        name: "Status",
         width: "6.5rem",
         wideOnly: true,
         cell: ({ kind }) =>
           kind !== "same" && (
             <Label isCompact color={kind === "differs" ? "orange" : "blue"}>
-              {SAID[kind]}
+              {STATUS[kind]}
             </Label>
           ),
       },
@@ -134,14 +134,7 @@ export function Differences({
     ],
     [left, right, onKey],
   );
-  return (
-    <VirtualTable
-      label="Both configurations"
-      rows={rows}
-      columns={columns}
-      keyOf={({ key }) => key}
-    />
-  );
+  return <VirtualTable label="Comparison" rows={rows} columns={columns} keyOf={({ key }) => key} />;
 }
 
 function Side({ row, of }: { row: Compared; of: "left" | "right" }) {

@@ -9,7 +9,7 @@ const COLORS = { added: "green", removed: "red", changed: "blue" } as const;
 /** The properties that differ, whatever the lines look like; nothing if a format has none. */
 export function ChangedKeys({ keys }: { keys: readonly ChangedKey[] | undefined }) {
   if (keys === undefined) return null;
-  if (keys.length === 0) return <p className="muster-subtle">No property changes its value.</p>;
+  if (keys.length === 0) return <p className="muster-subtle">No property changes.</p>;
   return (
     <div className="item-keys">
       <Table aria-label="Changed properties" variant="compact" gridBreakPoint="">

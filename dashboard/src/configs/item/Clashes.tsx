@@ -23,9 +23,7 @@ export function Clashes({
   const group = useId();
   return clashes.map((clash, index) => (
     <fieldset key={index} className="item-clash" disabled={isDisabled}>
-      <legend>
-        Both of you changed this{clashes.length > 1 && ` (${index + 1} of ${clashes.length})`}
-      </legend>
+      <legend>Conflict{clashes.length > 1 && ` (${index + 1} of ${clashes.length})`}</legend>
       {CHOICES.map(([choice, name]) => (
         <Radio
           key={choice}
@@ -36,7 +34,7 @@ export function Clashes({
           onChange={() => onChoose(index, choice)}
           body={
             chosenOf(clash, choice) === "" ? (
-              <span className="muster-subtle">Nothing</span>
+              <span className="muster-subtle">No lines</span>
             ) : (
               <pre className="muster-mono">{chosenOf(clash, choice)}</pre>
             )

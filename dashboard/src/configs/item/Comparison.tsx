@@ -52,7 +52,7 @@ function Compared({ id, from, to }: { id: ItemId; from: Release | undefined; to:
                   {factsOf(old)} → {factsOf(now)}
                 </p>
               ) : old.text === now.text ? (
-                <p className="muster-subtle">The content is the same.</p>
+                <p className="muster-subtle">No content changes.</p>
               ) : (
                 <CodeDiff
                   before={{ title: titleOf(from), text: old.text }}
@@ -69,12 +69,12 @@ function Compared({ id, from, to }: { id: ItemId; from: Release | undefined; to:
 }
 
 function titleOf(release: Release | undefined): string {
-  if (release === undefined) return "Nothing";
+  if (release === undefined) return "No earlier release";
   return `Release ${release.release}${isThere(release) ? "" : " (deleted)"}`;
 }
 
 function factsOf({ revision, size, contentType }: Content): string {
-  return revision === 0 ? "nothing" : `${bytes(size)} of ${contentType}`;
+  return revision === 0 ? "no content" : `${bytes(size)} of ${contentType}`;
 }
 
 function metadataKeys(from: Release | undefined, to: Release): ChangedKey[] {

@@ -57,27 +57,27 @@ function Absent({ id, releases }: { id: ItemId; releases: readonly Release[] }) 
   const restorable = releases.find(isThere);
   const create = (
     <Button variant={restorable ? "secondary" : "primary"} onClick={() => setNew("true")}>
-      Write it {deletion && "anew"}
+      {deletion ? "Recreate item" : "Create item"}
     </Button>
   );
   if (deletion === undefined) {
     return (
       <>
         <Teach
-          title="There is no such item yet"
+          title="Item not found"
           curl={`curl -X PUT "$api/${pathOf("configs", id)}" --data-binary @FILE`}
         >
-          Clients that wait for it are told as soon as it is published.
+          Clients watching this name are notified when the item is created.
         </Teach>
         <div className="item-center">{create}</div>
       </>
     );
   }
   return (
-    <EmptyState titleText="This item is deleted" headingLevel="h2">
+    <EmptyState titleText="This item was deleted" headingLevel="h2">
       <EmptyStateBody>
-        {deletion.message !== "" ? `“${deletion.message}”` : "No reason was given."} Its history is
-        kept for some days.
+        {deletion.message !== "" && <p>“{deletion.message}”</p>}
+        Its history is available until the retention period ends.
       </EmptyStateBody>
       <EmptyStateFooter>
         <EmptyStateActions>

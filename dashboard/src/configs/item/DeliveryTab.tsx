@@ -21,7 +21,7 @@ export function DeliveryTab({ id, releases }: { id: ItemId; releases: readonly R
     <Loaded query={reports}>
       {({ pages }) => {
         const [first] = pages;
-        if (first === undefined || first.revisions.length === 0) return <Nobody id={id} />;
+        if (first === undefined || first.revisions.length === 0) return <NoDeliveries id={id} />;
         const called = (each: number) => nameOf(each, first, releases);
         const found = pages.flatMap((page) => page.reports);
         return (
@@ -30,13 +30,13 @@ export function DeliveryTab({ id, releases }: { id: ItemId; releases: readonly R
             <div className="item-bar">
               <Only page={first} only={only} onChange={setOnly} />
               {revision !== "" && (
-                <Label closeBtnAriaLabel="All revisions" onClose={() => setRevision("")}>
+                <Label closeBtnAriaLabel="Clear release filter" onClose={() => setRevision("")}>
                   {called(Number(revision))}
                 </Label>
               )}
             </div>
             {found.length === 0 ? (
-              <Teach title="No such client">Nobody who is given this item is like that.</Teach>
+              <Teach title="No matching clients">Try a different filter.</Teach>
             ) : (
               <ReportTable reports={found} called={called} />
             )}
@@ -67,12 +67,12 @@ function Only({
   onChange: (only: string) => void;
 }) {
   const choices = [
-    ["", "all", clients],
-    ["failed", "failed", failed],
-    ["behind", "behind", behind],
+    ["", "All", clients],
+    ["failed", "Failed", failed],
+    ["behind", "Outdated", behind],
   ] as const;
   return (
-    <ToggleGroup aria-label="Which clients" isCompact>
+    <ToggleGroup aria-label="Filter by status" isCompact>
       {choices.map(([key, name, count]) => (
         <ToggleGroupItem
           key={key}
@@ -86,15 +86,15 @@ function Only({
   );
 }
 
-function Nobody({ id: { namespace, name } }: { id: ItemId }) {
+function NoDeliveries({ id: { namespace, name } }: { id: ItemId }) {
   return (
     <Teach
-      title="Nobody with a name has it"
+      title="No deliveries yet"
       curl={`curl -H 'Muster-Client: cart-1' $api/namespaces/${namespace}/configs/${name}`}
     >
-      Clients that say their name are listed here once they are given this item, with what became of
-      it: by <code>clientName(...)</code> in Java, <code>muster.client-name</code> with Quarkus, or
-      this header:
+      Named clients appear here after they receive this item. Set the name with{" "}
+      <code>clientName(...)</code> in Java, <code>muster.client-name</code> in Quarkus, or this
+      header:
     </Teach>
   );
 }

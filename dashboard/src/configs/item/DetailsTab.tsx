@@ -43,18 +43,18 @@ export function DetailsTab({
     ["Size", bytes(newest.size)],
     ["Release", whole(newest.release)],
     ["Revision", whole(newest.revision)],
-    ["Changed", <When key="at" at={newest.at} />],
+    ["Last modified", <When key="at" at={newest.at} />],
   ];
   return (
     <div className="item-details">
       <Card isCompact>
-        <CardTitle>About</CardTitle>
+        <CardTitle>Metadata</CardTitle>
         <CardBody>
           <MetadataForm id={id} newest={newest} />
         </CardBody>
       </Card>
       <Card isCompact>
-        <CardTitle>Facts</CardTitle>
+        <CardTitle>Summary</CardTitle>
         <CardBody>
           <DescriptionList isHorizontal isCompact>
             {facts.map(([name, value]) => (
@@ -67,7 +67,7 @@ export function DetailsTab({
         </CardBody>
         <CardBody>
           <Button variant="secondary" isDanger onClick={() => setDeleting(true)}>
-            Delete this item
+            Delete item
           </Button>
         </CardBody>
       </Card>
@@ -76,7 +76,7 @@ export function DetailsTab({
         <ConfirmByName
           title="Delete this item?"
           name={id.name}
-          action="Delete"
+          action={isReviewed ? "Request deletion" : "Delete"}
           revision={newest.revision}
           meanwhile={(since) => (
             <Newer
@@ -91,13 +91,13 @@ export function DetailsTab({
               return;
             }
             await remove(revision);
-            notify(`${id.name} is deleted`);
+            notify(`Deleted ${id.name}`);
             setTab("content");
           }}
           onClose={() => setDeleting(false)}
         >
-          {isReviewed && <p>Others have to approve it: this makes a change request.</p>}
-          <p>Its history stays for some days; until then it can be restored here.</p>
+          {isReviewed && <p>This namespace requires review, so this creates a change request.</p>}
+          <p>The item can be restored until its retention period ends.</p>
           <Followers id={id} />
         </ConfirmByName>
       )}

@@ -98,11 +98,11 @@ export function Editing({
         )}
         {draft === undefined ? (
           <span className="muster-subtle">
-            {exists ? bytes(published.size) : "Nothing is published yet"}
+            {exists ? bytes(published.size) : "Not published yet"}
           </span>
         ) : (
           <>
-            <Label color="blue">not published</Label>
+            <Label color="blue">draft</Label>
             <span className="muster-subtle">
               {checked.data?.keys &&
                 counted(checked.data.keys.length, "changed property", "changed properties")}
@@ -127,12 +127,12 @@ export function Editing({
           isInline
           component="p"
           variant="warning"
-          title="Somebody was faster"
+          title="This item changed while you were editing"
           actionLinks={
             <AlertActionLink onClick={() => setMerging(published)}>Merge</AlertActionLink>
           }
         >
-          <Named release={newest} /> Your text is kept.
+          <Named release={newest} /> Merge your draft to publish it.
         </Alert>
       )}
       <div className="item-editor">

@@ -19,8 +19,8 @@ export function Facts({ id, content }: { id: ItemId; content: Content }) {
       variant="sm"
     >
       <EmptyStateBody>
-        {long ? `More than ${bytes(EDITED_MAX)} is not edited here.` : "This is not text."} Publish
-        a new version with a client, or with curl.
+        {long ? `Content larger than ${bytes(EDITED_MAX)}` : "Binary content"} cannot be edited in
+        the dashboard. Use the API to publish a new release.
       </EmptyStateBody>
       <EmptyStateFooter>
         <EmptyStateActions>

@@ -14,30 +14,30 @@ interface Way {
 /** How some clients are chosen. */
 const WAYS: Readonly<Record<Audience["by"], Way>> = {
   steps: {
-    name: "step by step",
+    name: "By percentage",
     example: "5:10m,25:1h,100",
-    meaning: "Percent of all clients, and how long until the next step. 100 publishes it.",
+    meaning: "Steps as percent:duration. Reaching 100 promotes the canary.",
     isUsual: true,
   },
   where: {
-    name: "by labels",
+    name: "By labels",
     example: "zone in (a, b), version != 1",
-    meaning: "All clients whose labels are like that.",
+    meaning: "Clients that match this label selector.",
   },
   clients: {
-    name: "by name",
+    name: "By name",
     example: "cart-1,cart-2",
-    meaning: "Names of clients, with commas between.",
+    meaning: "Comma-separated client names.",
   },
   addresses: {
-    name: "by address",
+    name: "By address",
     example: "10.1.0.0/16,10.2.0.7",
-    meaning: "Where clients come from: addresses and ranges.",
+    meaning: "Comma-separated IP addresses or CIDR ranges.",
   },
   count: {
-    name: "any few",
+    name: "By count",
     example: "3",
-    meaning: "So many of those that follow this item now, whichever.",
+    meaning: "Number of clients to pick from the current listeners.",
     isUsual: true,
   },
 };
@@ -65,7 +65,7 @@ export function First({
     <div className="item-bar item-first">
       <Checkbox
         id="item-first"
-        label="Give it to some clients first"
+        label="Roll out as a canary"
         isChecked={to !== undefined}
         onChange={(_, checked) => onChange(checked ? begin("steps") : undefined)}
       />
@@ -74,7 +74,7 @@ export function First({
           {!isRequested && (
             <FormSelect
               className="item-pick"
-              aria-label="How they are chosen"
+              aria-label="Canary strategy"
               value={to.by}
               onChange={(_, by) => onChange(begin(by as Audience["by"]))}
             >
@@ -84,7 +84,7 @@ export function First({
             </FormSelect>
           )}
           <Whom
-            label="Which clients"
+            label="Canary target"
             isRequired
             example={WAYS[to.by].example}
             meaning={WAYS[to.by].meaning}
@@ -94,9 +94,9 @@ export function First({
           />
           {to.by === "steps" && (
             <Whom
-              label="Only those with labels"
+              label="Label selector"
               example={WAYS.where.example}
-              meaning="Until 100, only clients whose labels are like that. Empty: any."
+              meaning="Optional label selector. Limits the canary to matching clients."
               value={to.where}
               refused={refused("where")}
               onChange={(where) => onChange({ ...to, where })}

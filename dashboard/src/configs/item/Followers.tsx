@@ -5,5 +5,5 @@ import { useListeners } from "./listeners";
 /** Whom a change reaches, if anybody is known to listen. */
 export function Followers({ id }: { id: ItemId }) {
   const total = useListeners(id, "count").data?.total ?? 0;
-  return total > 0 && <p>{counted(total, "client follows", "clients follow")} this item.</p>;
+  return total > 0 && <p>{counted(total, "client is", "clients are")} watching this item.</p>;
 }

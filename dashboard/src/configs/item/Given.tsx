@@ -23,14 +23,14 @@ export function Given({ id }: { id: ItemId }) {
   });
   const misread = error?.body.parameter;
   const fields = [
-    ["client", "Client", "cart-1", client, setClient],
-    ["labels", "Its labels", "zone=a,version=2", labels, setLabels],
-    ["address", "Its address", "10.1.0.7", address, setAddress],
+    ["client", "Client name", "cart-1", client, setClient],
+    ["labels", "Client labels", "zone=a,version=2", labels, setLabels],
+    ["address", "Client address", "10.1.0.7", address, setAddress],
   ] as const;
   return (
     <section className="item-given" aria-labelledby={field}>
       <Title id={field} headingLevel="h2" size="md">
-        Is a client given it?
+        Test targeting
       </Title>
       <div className="item-asked">
         {fields.map(([name, label, example, value, onChange]) => (
@@ -52,11 +52,15 @@ export function Given({ id }: { id: ItemId }) {
       <p role="status" className="item-verdict">
         {data ? (
           <>
-            <Label color={data.given ? "green" : "grey"}>{data.given ? "yes" : "no"}</Label>{" "}
+            <Label color={data.given ? "green" : "grey"}>
+              {data.given ? "Targeted" : "Not targeted"}
+            </Label>{" "}
             {data.why}
           </>
         ) : (
-          <span className="muster-subtle">By what it says of itself, and where it comes from.</span>
+          <span className="muster-subtle">
+            Enter a name, labels or an address to check whether a client receives the canary.
+          </span>
         )}
       </p>
     </section>

@@ -67,7 +67,7 @@ function Line({ release, isNewest }: { release: Release; isNewest: boolean }) {
         <b>{release.release}</b> {deedOf(release)}
         {isNewest && isThere(release) && (
           <Label isCompact color="green">
-            now
+            current
           </Label>
         )}
       </span>
@@ -98,7 +98,7 @@ function Pick({
       value={chosen?.release ?? ""}
       onChange={(_, release) => onChoose(release)}
     >
-      {chosen === undefined && <FormSelectOption value="" label="nothing" />}
+      {chosen === undefined && <FormSelectOption value="" label="none" />}
       {releases.map(({ release, action }) => (
         <FormSelectOption
           key={release}

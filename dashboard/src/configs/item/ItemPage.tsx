@@ -36,7 +36,7 @@ function Item({ id }: { id: ItemId }) {
   const key = keyOf(id);
   useEffect(
     () => () => {
-      if (DRAFTS.get(key)) notify(`Your text of ${name} is kept here, not published`, "info");
+      if (DRAFTS.get(key)) notify(`Unpublished draft of ${name} saved in this browser tab`, "info");
     },
     [key, name],
   );
@@ -102,7 +102,7 @@ function ItemTabs({ id, releases }: { id: ItemId; releases: readonly Release[] }
         Listeners {total > 0 && <Label isCompact>{whole(total)}</Label>}{" "}
         {behind > 0 && (
           <Label isCompact color="orange">
-            {whole(behind)} behind
+            {whole(behind)} outdated
           </Label>
         )}
       </>
@@ -119,7 +119,7 @@ function ItemTabs({ id, releases }: { id: ItemId; releases: readonly Release[] }
       className="item-tabs"
       activeKey={active}
       onSelect={(_, key) => setTab(String(key))}
-      aria-label="What to see of this item"
+      aria-label="Item sections"
       mountOnEnter
       unmountOnExit
     >

@@ -30,10 +30,10 @@ function Found({
   if (total === 0 && silentNodes.length === 0) {
     return (
       <Teach
-        title="Nobody listens"
+        title="No listeners"
         curl={`curl -i -H 'Prefer: wait=30' -H 'If-None-Match: "${listeners.revision}"' $api/namespaces/${id.namespace}/configs/${id.name}`}
       >
-        Clients that wait for changes of this item are listed here. This one waits for 30 seconds:
+        Clients watching this item appear here. This command watches it for 30 seconds:
       </Teach>
     );
   }
@@ -43,12 +43,12 @@ function Found({
         {behind === 0 ? (
           <Label color="green">all up to date</Label>
         ) : (
-          <Label color="orange">{whole(behind)} behind</Label>
+          <Label color="orange">{whole(behind)} outdated</Label>
         )}
         <span className="muster-subtle">
           {counted(total, "listener")}
           {subscribers.length < total && `, ${whole(subscribers.length)} shown`}
-          {notKept > 0 && `, and ${whole(notKept)} more that no node had room to remember`}
+          {notKept > 0 && `, ${whole(notKept)} more over the tracking limit`}
         </span>
       </div>
       {silentNodes.length > 0 && (
@@ -56,7 +56,7 @@ function Found({
           isInline
           component="p"
           variant="warning"
-          title={`${silentNodes.join(", ")} did not answer: who listens there is missing`}
+          title={`No response from ${silentNodes.join(", ")}. This list may be incomplete.`}
         />
       )}
       <VirtualTable
@@ -81,31 +81,31 @@ function columnsOf(releases: readonly Release[]): readonly Column<Listener>[] {
       ),
     },
     {
-      name: "Has",
+      name: "Status",
       width: "minmax(9rem, 1fr)",
       cell: ({ behind, confirmed, told }) => (
         <>
           <Label isCompact color={behind ? "orange" : "green"}>
-            {behind ? "behind" : "up to date"}
+            {behind ? "outdated" : "up to date"}
           </Label>{" "}
           {releaseAt(releases, confirmed ?? told)}
         </>
       ),
     },
     {
-      name: "How",
+      name: "Connection",
       wideOnly: true,
       cell: ({ kind, prefix }) => (
         <>
           {kind === "stream" ? "stream" : "long poll"}
-          {prefix !== undefined && ` of ${prefix === "" ? "the whole namespace" : prefix}`}
+          {prefix !== undefined && ` (${prefix === "" ? "whole namespace" : prefix})`}
         </>
       ),
     },
     { name: "Address", wideOnly: true, cell: ({ address }) => address },
     { name: "Node", width: "6rem", wideOnly: true, cell: ({ node }) => node },
     {
-      name: "Heard",
+      name: "Last seen",
       width: "7rem",
       wideOnly: true,
       cell: ({ connected, heardSecondsAgo }) =>
@@ -117,7 +117,7 @@ function columnsOf(releases: readonly Release[]): readonly Column<Listener>[] {
 /** The release that somebody has who has this revision. */
 function releaseAt(releases: readonly Release[], revision: number | undefined): string {
   if (revision === undefined) return "";
-  if (revision === 0) return "nothing";
+  if (revision === 0) return "no release";
   const had = releases.find((release) => release.revision <= revision);
   if (had !== undefined) return `release ${had.release}`;
   const oldest = releases.at(-1);

@@ -51,7 +51,7 @@ export default function MergeDialog({
   // Each is kept as it was edited while another is looked at.
   const [edited, setEdited] = useState<{ [key in Begin]?: string | undefined }>({});
   const text = edited[begin] ?? { merged: chosen, mine: draft.text, theirs: theirText }[begin];
-  const title = "Somebody was faster";
+  const title = "Merge changes";
   return (
     <Modal isOpen variant="large" onClose={onClose} aria-label={title}>
       <ModalHeader
@@ -61,7 +61,7 @@ export default function MergeDialog({
       />
       <ModalBody className="item-review item-stack">
         {!isGone && ( // nothing to merge with, and their text would be an empty one
-          <ToggleGroup aria-label="What to publish">
+          <ToggleGroup aria-label="Version to publish">
             {BEGINNINGS.map(([key, name]) => (
               <ToggleGroupItem
                 key={key}
@@ -88,8 +88,8 @@ export default function MergeDialog({
           <CodeDiff
             // An editor begins with what is chosen.
             key={choices.join()}
-            before={{ title: isGone ? "Deleted" : "Published now", text: theirText }}
-            after={{ title: `To be published: ${nameOf(begin)}`, text }}
+            before={{ title: isGone ? "Deleted" : "Current release", text: theirText }}
+            after={{ title: `Result: ${nameOf(begin)}`, text }}
             language={language}
             onChange={(changed) => setEdited((before) => ({ ...before, [begin]: changed }))}
           />
@@ -103,7 +103,7 @@ export default function MergeDialog({
           Continue
         </Button>
         <Button variant="link" onClick={onClose}>
-          Back to my text
+          Back to draft
         </Button>
       </ModalFooter>
     </Modal>

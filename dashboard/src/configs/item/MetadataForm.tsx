@@ -17,8 +17,8 @@ import { useWrites, type ItemId, type Release } from "./api";
 import { labelsText, parseLabels } from "./labels";
 
 const FIELDS = [
-  ["owner", "Owner", "Whom to ask, such as team-pay"],
-  ["description", "Description", "What it is for"],
+  ["owner", "Owner", "Team or person, such as team-pay"],
+  ["description", "Description", "Purpose of this item"],
   ["labels", "Labels", "team=pay, zone=eu"],
 ] as const;
 type Field = (typeof FIELDS)[number][0];
@@ -58,7 +58,7 @@ export function MetadataForm({ id, newest }: { id: ItemId; newest: Release }) {
       }
       await describe(metadata, newest);
       setTyped({});
-      notify("The details are saved");
+      notify("Metadata saved");
     },
   });
   return (
@@ -87,7 +87,7 @@ export function MetadataForm({ id, newest }: { id: ItemId; newest: Release }) {
       {saving.isError && <ProblemAlert problem={saving.error} />}
       <div className="item-bar">
         <Button type="submit" isDisabled={!changed} isLoading={saving.isPending}>
-          Save
+          {isReviewed ? "Request change" : "Save"}
         </Button>
         {changed && (
           <Button variant="link" onClick={() => setTyped({})}>
@@ -105,10 +105,8 @@ function Meanwhile({ typed, now }: { typed: Typed | undefined; now: string }) {
     <FormHelperText>
       <HelperText isLiveRegion>
         <HelperTextItem variant="warning">
-          {now === ""
-            ? "Somebody has removed it meanwhile"
-            : `Somebody has made it “${now}” meanwhile`}
-          ; saving replaces that.
+          {now === "" ? "Another user cleared this field" : `Another user changed this to “${now}”`}
+          . Saving overwrites their change.
         </HelperTextItem>
       </HelperText>
     </FormHelperText>

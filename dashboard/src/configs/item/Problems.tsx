@@ -21,7 +21,7 @@ export function Problems({
       component="p"
       variant="danger"
       className="item-problems"
-      title={refused ? "This was not published" : "This cannot be published"}
+      title={refused ? "Publish failed" : "Validation failed"}
     >
       <ul>
         {problems.slice(0, SHOWN_MAX).map((problem, index) => (
@@ -34,7 +34,7 @@ export function Problems({
             {problem.message}{" "}
             {problem.schema !== undefined && (
               <span className="muster-subtle">
-                {problem.pointer} by the schema of {problem.schema}
+                {problem.pointer} (schema: {problem.schema})
               </span>
             )}
           </li>

@@ -66,7 +66,7 @@ export function PublishDialog({
 
   const giveFirst = async (to: Audience) => {
     await begin(draft, to);
-    notify(`${id.name} is given to some clients first`);
+    notify(`Started a canary of ${id.name}`);
     setTab("rollout");
     onClose();
   };
@@ -78,7 +78,7 @@ export function PublishDialog({
         onConflict(theirs);
         return;
       }
-      notify(`${id.name} is published`);
+      notify(`Published ${id.name}`);
     } catch (problem) {
       const refused = problemsOf(problem);
       if (refused.length === 0) throw problem;
@@ -115,15 +115,15 @@ export function PublishDialog({
       <Problems problems={changes?.problems ?? []} refused={false} onPick={onProblem} />
       <ChangedKeys keys={changes?.keys} />
       <CodeDiff
-        before={{ title: isNew ? "Nothing yet" : "Published", text: draft.base.text ?? "" }}
-        after={{ title: "Yours", text: draft.text }}
+        before={{ title: isNew ? "Empty" : "Published", text: draft.base.text ?? "" }}
+        after={{ title: "Draft", text: draft.text }}
         language={language}
       />
       <Followers id={id} />
       {isNew && (
         <Checkbox
           id="item-secret"
-          label="Secret: encrypted, and told to those only who may reveal it"
+          label="Secret (stored encrypted, readable only with the reveal permission)"
           isChecked={isSecret}
           onChange={(_, checked) => setSecret(checked)}
         />
@@ -148,7 +148,7 @@ export function PublishDialog({
 
 /** What the button does. */
 function actionOf(isRequested: boolean, isForSome: boolean, isNew: boolean): string {
-  if (isRequested) return "Request";
-  if (isForSome) return "Give it to some clients";
+  if (isRequested) return "Request change";
+  if (isForSome) return "Start canary";
   return isNew ? "Create" : "Publish";
 }

@@ -21,7 +21,7 @@ export function Reached({
   const most = Math.max(...revisions.map(({ received }) => received));
   return (
     <div>
-      <ul className="item-reached" aria-label="Revisions that clients have">
+      <ul className="item-reached" aria-label="Deliveries by release">
         {revisions
           .slice(0, isLong ? undefined : SHOWN)
           .map(({ revision, received, applied, failed }) => (
@@ -32,7 +32,7 @@ export function Reached({
               <span>
                 {revision === current && (
                   <Label isCompact color="green">
-                    published
+                    current
                   </Label>
                 )}
                 {revision === ofRollout && (
@@ -47,7 +47,7 @@ export function Reached({
                 <rect className="item-failed" x={applied} width={failed} height={1} />
               </svg>
               <span>
-                {whole(received)} given{applied > 0 && ` · ${whole(applied)} applied`}
+                {whole(received)} received{applied > 0 && ` · ${whole(applied)} applied`}
                 {failed > 0 && (
                   <>
                     {" · "}
@@ -67,7 +67,7 @@ export function Reached({
       </ul>
       {revisions.length > SHOWN && (
         <Button variant="link" isInline onClick={() => setLong(!isLong)}>
-          {isLong ? "Only the newest" : `${whole(revisions.length - SHOWN)} older`}
+          {isLong ? "Show fewer" : `Show ${whole(revisions.length - SHOWN)} older`}
         </Button>
       )}
     </div>

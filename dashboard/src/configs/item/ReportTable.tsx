@@ -17,11 +17,11 @@ export function ReportTable({
     <Table aria-label="Clients" variant="compact">
       <Thead>
         <Tr>
-          <Th screenReaderText="What it had before" />
+          <Th screenReaderText="Details" />
           <Th>Client</Th>
-          <Th>Has</Th>
+          <Th>Release</Th>
           <Th>Result</Th>
-          <Th>Since</Th>
+          <Th>Reported</Th>
         </Tr>
       </Thead>
       {reports.map((report, index) => {
@@ -43,12 +43,12 @@ export function ReportTable({
               <Td dataLabel="Client" modifier="breakWord">
                 {client}
               </Td>
-              <Td dataLabel="Has" modifier="nowrap">
+              <Td dataLabel="Release" modifier="nowrap">
                 <span>
                   {called(revision)}{" "}
                   {behind && (
                     <Label isCompact color="orange">
-                      behind
+                      outdated
                     </Label>
                   )}
                 </span>
@@ -56,7 +56,7 @@ export function ReportTable({
               <Td dataLabel="Result" modifier="breakWord">
                 <Result of={report} />
               </Td>
-              <Td dataLabel="Since" modifier="nowrap">
+              <Td dataLabel="Reported" modifier="nowrap">
                 <When at={reported} />
               </Td>
             </Tr>
@@ -64,7 +64,7 @@ export function ReportTable({
               <Tr isExpanded>
                 <Td colSpan={5} noPadding>
                   <ExpandableRowContent>
-                    <ol className="item-earlier" aria-label={`What ${client} had before`}>
+                    <ol className="item-earlier" aria-label={`Earlier deliveries to ${client}`}>
                       {earlier.map((each, age) => (
                         <li key={age}>
                           {called(each.revision)} <Result of={each} />{" "}

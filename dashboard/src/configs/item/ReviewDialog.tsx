@@ -60,13 +60,13 @@ export function ReviewDialog({
             confirm();
           }}
         >
-          <FormGroup label="Why" fieldId={`${field}-why`}>
+          <FormGroup label="Message" fieldId={`${field}-why`}>
             <TextInput
               id={`${field}-why`}
               autoFocus
               value={message}
               maxLength={1024}
-              placeholder="Kept in the history"
+              placeholder="Describe this change"
               onChange={(_, value) => onMessage(value)}
             />
           </FormGroup>

@@ -28,7 +28,7 @@ export function RollBackDialog({
   /** What it is compared with; nothing that came later is replaced unseen. */
   const [seen, setSeen] = useState(newest);
   const overtaken = newest.release !== seen.release;
-  const action = isReviewed ? "Request" : isThere(seen) ? "Roll back" : "Restore";
+  const action = isReviewed ? "Request change" : isThere(seen) ? "Roll back" : "Restore";
   return (
     <ReviewDialog
       title={isThere(seen) ? `Roll back to release ${to.release}` : `Restore ${id.name}`}
@@ -42,13 +42,13 @@ export function RollBackDialog({
           return;
         }
         await rollBack(to, seen, message);
-        notify(`${id.name} is what it was in release ${to.release}`);
+        notify(`Restored ${id.name} to release ${to.release}`);
         onClose();
       }}
       onClose={onClose}
     >
       {overtaken && (
-        <Overtaken action="Compare with that" onSeen={() => setSeen(newest)}>
+        <Overtaken action="Compare with latest" onSeen={() => setSeen(newest)}>
           <Named release={newest} />
         </Overtaken>
       )}

@@ -33,20 +33,20 @@ export function RolloutTab({ id, newest, known }: { id: ItemId; newest: Release;
       <div className="item-bar">
         <RolloutState rollout={rollout} />
         <span className="muster-subtle">
-          begun <When at={rollout.begun} />
+          started <When at={rollout.begun} />
           {rollout.author !== "" && ` by ${rollout.author}`}
         </span>
         <span className="muster-spring" />
-        {button("Drop", isHalted ? "primary" : "link", async () => {
+        {button("Abort", isHalted ? "primary" : "link", async () => {
           await drop();
-          notify(`All are given what ${id.name} said before`);
+          notify(`Aborted the rollout of ${id.name}`);
         })}
-        {button(isRunning ? "Pause" : isHalted ? "Try again" : "Go on", "secondary", () =>
+        {button(isRunning ? "Pause" : isHalted ? "Retry" : "Resume", "secondary", () =>
           change({ state: isRunning ? "paused" : "running" }),
         )}
-        {button("Give it to all", isHalted ? "link" : "primary", async () => {
+        {button("Promote", isHalted ? "link" : "primary", async () => {
           await change({ promote: true });
-          notify(`${id.name} is published`);
+          notify(`Published ${id.name}`);
         })}
       </div>
       {rollout.message !== "" && <p className="muster-message">{rollout.message}</p>}
@@ -56,18 +56,21 @@ export function RolloutTab({ id, newest, known }: { id: ItemId; newest: Release;
           isInline
           component="p"
           variant={isHalted ? "danger" : "warning"}
-          title={isHalted ? "Nobody is given it any more" : "It waits"}
+          title={
+            isHalted
+              ? "Rollout halted. All clients receive the published release."
+              : "Rollout paused"
+          }
         >
           {rollout.why}
         </Alert>
       )}
       <Whom rollout={rollout} />
       <p>
-        {counted(applied, "client has", "clients have")} applied it, {whole(failed)} could not.{" "}
+        {counted(applied, "client")} applied the canary, {whole(failed)} failed.{" "}
         {rollout.next !== undefined && rollout.nextAt !== undefined && (
           <>
-            {rollout.next === 100 ? "All" : `${rollout.next} %`} are given it{" "}
-            <When at={rollout.nextAt} />.
+            Next step: {rollout.next}% <When at={rollout.nextAt} />.
           </>
         )}
       </p>
@@ -86,7 +89,7 @@ function Change({ id, newest, known }: { id: ItemId; newest: Release; known: Rol
   return (
     <CodeDiff
       before={{ title: "Published", text: published.text }}
-      after={{ title: "Given to some", text: known.content }}
+      after={{ title: "Canary", text: known.content }}
       language={languageOf(known.rollout.contentType, id.name)}
     />
   );
@@ -96,13 +99,14 @@ function Change({ id, newest, known }: { id: ItemId; newest: Release; known: Rol
 function Whom({ rollout }: { rollout: Rollout["rollout"] }) {
   const { state, percent, where } = rollout;
   const named = namedOf(rollout).join(", ");
-  if (percent === 0 && named !== "") return <p>Only for {named}.</p>;
-  const share = where === "" ? "Of all clients" : `Of those with ${where}`;
+  if (percent === 0 && named !== "") return <p>Targets: {named}</p>;
+  const share =
+    where === "" ? "Percentage of all clients" : `Percentage of clients matching ${where}`;
   return (
     <Progress
       value={state === "halted" ? 0 : percent}
-      title={named === "" ? share : `${share}, and ${named}`}
-      aria-label="Share of the clients"
+      title={named === "" ? share : `${share}, plus ${named}`}
+      aria-label="Rollout percentage"
     />
   );
 }
@@ -111,7 +115,7 @@ function Failures({ id, known }: { id: ItemId; known: Rollout }) {
   const failures = useFailures(id, known).data ?? [];
   if (known.failed === 0 || failures.length === 0) return null;
   return (
-    <ul aria-label="Clients that could not apply it">
+    <ul aria-label="Failed clients">
       {failures.map(({ client, failure }) => (
         <li key={client}>
           <b>{client}</b>: {failure}

@@ -66,7 +66,7 @@ export function SchemaDialog({
       if (target === undefined) return;
       const existing = tolerant ? "allow" : "check";
       await put(target.target, target.scope, text, schema?.revision ?? 0, existing);
-      notify("The schema is enforced");
+      notify("Schema saved");
       onClose();
     },
   });
@@ -74,27 +74,27 @@ export function SchemaDialog({
     mutationFn: async () => {
       if (schema === undefined) return;
       await remove(schema);
-      notify("The schema is deleted");
+      notify("Schema deleted");
       onClose();
     },
   });
   const violations = problemsOf(saving.error).filter(({ item }) => item !== undefined);
-  const title = schema ? `Schema of ${schema.target}` : "Add a schema";
+  const title = schema ? `Schema for ${schema.target}` : "Add schema";
 
   return (
     <Modal isOpen variant="medium" onClose={onClose} aria-label={title}>
       <ModalHeader
         title={title}
-        description="A JSON Schema: what it does not allow cannot be published."
+        description="Content must match this JSON Schema to be published."
       />
       <ModalBody className="item-review item-stack">
         {targets.length === 1 && target ? (
           <p>
-            Enforced for <b>{scopeText(target)}</b>
+            Applies to <b>{scopeText(target)}</b>
           </p>
         ) : (
           <Form onSubmit={(event) => event.preventDefault()}>
-            <FormGroup label="Enforced for" fieldId={field}>
+            <FormGroup label="Applies to" fieldId={field}>
               <FormSelect
                 id={field}
                 value={chosen}
@@ -122,7 +122,7 @@ export function SchemaDialog({
             </ul>
             <Checkbox
               id={`${field}-tolerant`}
-              label="Let these stay until they are published next"
+              label="Allow these violations until each item is next published"
               isChecked={tolerant}
               onChange={(_, checked) => setTolerant(checked)}
             />
@@ -136,7 +136,7 @@ export function SchemaDialog({
           isLoading={saving.isPending}
           onClick={() => saving.mutate()}
         >
-          Enforce
+          Save
         </Button>
         {schema && (
           <Button variant="secondary" isDanger onClick={() => deleting.mutate()}>

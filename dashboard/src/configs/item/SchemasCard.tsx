@@ -17,7 +17,7 @@ export function SchemasCard({ id }: { id: ItemId }) {
         actions={{
           actions: (
             <Button variant="secondary" size="sm" onClick={() => setOpen("new")}>
-              Add a schema
+              Add schema
             </Button>
           ),
         }}
@@ -29,30 +29,29 @@ export function SchemasCard({ id }: { id: ItemId }) {
           {(covering) =>
             covering.length === 0 ? (
               <p className="muster-subtle">
-                Nothing but its format is checked. A JSON Schema keeps mistakes from being
-                published.
+                No JSON Schema applies to this item. Only its syntax is validated.
               </p>
             ) : (
               <Table aria-label="Schemas" variant="compact">
                 <Thead>
                   <Tr>
-                    <Th>Enforced for</Th>
-                    <Th>Changed</Th>
-                    <Th screenReaderText="What to do" />
+                    <Th>Applies to</Th>
+                    <Th>Last modified</Th>
+                    <Th screenReaderText="Actions" />
                   </Tr>
                 </Thead>
                 <Tbody>
                   {covering.map((schema) => (
                     <Tr key={schema.target}>
-                      <Td dataLabel="Enforced for">{scopeText(schema)}</Td>
-                      <Td dataLabel="Changed">
+                      <Td dataLabel="Applies to">{scopeText(schema)}</Td>
+                      <Td dataLabel="Last modified">
                         <When at={schema.modified} />
                       </Td>
                       <Td isActionCell>
                         <Button
                           variant="link"
                           isInline
-                          aria-label={`Open the schema of ${schema.target}`}
+                          aria-label={`Open schema for ${schema.target}`}
                           onClick={() => setOpen(schema)}
                         >
                           Open

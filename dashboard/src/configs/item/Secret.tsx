@@ -24,16 +24,15 @@ export function Secret({
   const isDenied = useDenied(needs).length > 0;
   if (!isSecret || isAsked) return children;
   return (
-    <EmptyState titleText="This is secret" headingLevel="h2" variant="sm">
+    <EmptyState titleText="Secret content is hidden" headingLevel="h2" variant="sm">
       <EmptyStateBody>
-        It is encrypted, and told to those only who may reveal it
-        {isDenied && ". None of your roles gives that"}.
+        {isDenied ? "You need the reveal permission to view it." : "This item is stored encrypted."}
       </EmptyStateBody>
       {!isDenied && (
         <EmptyStateFooter>
           <EmptyStateActions>
             <Button variant="secondary" onClick={() => setAsked(true)}>
-              Show it
+              Reveal
             </Button>
           </EmptyStateActions>
         </EmptyStateFooter>

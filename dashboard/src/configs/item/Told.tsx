@@ -3,7 +3,7 @@ import type { Release } from "./api";
 
 const DONE: Readonly<Record<string, string>> = {
   published: "published",
-  described: "details changed",
+  described: "metadata updated",
   "rolled-back": "rolled back",
   deleted: "deleted",
 };

@@ -13,7 +13,7 @@ export function covers(schema: SchemaLine, name: string): boolean {
 
 /** What a schema is enforced for, as its items' screens say it. */
 export function scopeText({ scope, target }: Pick<SchemaLine, "scope" | "target">): string {
-  return scope === "prefix" ? `all items below ${target}/` : "this item";
+  return scope === "prefix" ? `all items in ${target}/` : "this item";
 }
 
 /** The schemas that an item must satisfy. */

@@ -31,19 +31,19 @@ export function DeleteNamespace({ name, onClose }: { name: string; onClose: () =
           throw new ApiProblem(
             412,
             "",
-            "What is in it has changed meanwhile: read again what goes.",
+            "The namespace contents changed. Check the new counts and confirm again.",
           );
         }
         await deleteNamespace(name);
-        notify(`${name} is deleted`);
+        notify(`Deleted namespace ${name}`);
       }}
       onClose={onClose}
     >
       <p>
-        All that is in it goes at once
+        This permanently deletes the namespace and its contents
         {going &&
-          `: ${counted(going.items, "item")} with their history, and ${counted(going.services, "service")}`}
-        . Nobody can restore it; an export made before can be imported again.
+          `: ${counted(going.items, "item")} (including history) and ${counted(going.services, "service")}`}
+        . This cannot be undone. Export the items first if you may need them.
       </p>
     </ConfirmByName>
   );

@@ -24,8 +24,8 @@ export function FirstSteps({
     <div className="config-steps">
       <Content>
         <p>
-          Muster keeps the configuration of your applications, and knows where their instances are.
-          Three steps show how; each is one request, to be sent from here or from a terminal.
+          Muster stores application configuration and tracks service instances. Get started in three
+          steps, using the buttons or the commands.
         </p>
       </Content>
       <FirstStep
@@ -43,13 +43,13 @@ export function FirstSteps({
         result={<Link to={`${home}/configs`}>{namespace}</Link>}
         field={
           <TextInput
-            aria-label="Name of the namespace"
+            aria-label="Namespace name"
             value={name}
             onChange={(_, value) => setName(value)}
           />
         }
       >
-        It holds what belongs together: a product, a team, or a stage such as production.
+        A namespace groups the configuration and services of a product, team or environment.
       </FirstStep>
       <FirstStep
         number={2}
@@ -60,7 +60,7 @@ export function FirstSteps({
         curl={`curl -X PUT ${path}/configs/${SAMPLE.item} --data-binary '${SAMPLE.content.trim()}'`}
         result={<Link to={`${home}/configs/${SAMPLE.item}`}>{SAMPLE.item}</Link>}
       >
-        Whoever reads it is told when it changes, and each change can be taken back.
+        Clients are notified of changes, and every change can be rolled back.
       </FirstStep>
       <FirstStep
         number={3}
@@ -69,13 +69,14 @@ export function FirstSteps({
         does={() => registerSample(namespace)}
         isReady={namespace !== ""}
         curl={`curl -X PUT ${path}/services/cart/instances/cart-1 -H 'Content-Type: application/json' -d '${JSON.stringify(INSTANCE)}'`}
-        result={<Link to={`${home}/services`}>the services</Link>}
+        result={<Link to={`${home}/services`}>view services</Link>}
       >
-        Others find it by its service. This one is gone after a minute unless it says that it lives.
+        Clients discover instances by service name. This one expires after 60 seconds without a
+        heartbeat.
       </FirstStep>
       {namespace !== "" && (
         <Button variant="secondary" onClick={() => onNamespace("")}>
-          To all namespaces
+          View all namespaces
         </Button>
       )}
     </div>

@@ -46,7 +46,7 @@ export function Freezes({
   onChange: (windows: readonly Window[]) => void;
 }) {
   return (
-    <FormGroup label="Nothing changes" role="group" fieldId="freezes">
+    <FormGroup label="Freeze windows" role="group" fieldId="freezes">
       <div className="config-freezes">
         {windows.map((window, index) => {
           const field = (name: keyof Window, label: string, type: "datetime-local" | "text") => (
@@ -67,7 +67,7 @@ export function Freezes({
                 variant="link"
                 isInline
                 isDanger
-                aria-label={`Remove ${index + 1}`}
+                aria-label={`Remove freeze window ${index + 1}`}
                 onClick={() => onChange(windows.filter((each) => each !== window))}
               >
                 Remove
@@ -76,7 +76,7 @@ export function Freezes({
           );
         })}
         <Button variant="link" isInline onClick={() => onChange([...windows, NONE])}>
-          Add a freeze
+          Add freeze window
         </Button>
       </div>
     </FormGroup>

@@ -43,15 +43,15 @@ export function NamespaceForm({
         freezes: freezes === known ? undefined : freezesOf(freezes),
       }),
     onSuccess: () => {
-      notify(namespace === undefined ? `${name} is there` : `${name} is changed`);
+      notify(`${namespace === undefined ? "Created" : "Updated"} namespace ${name}`);
       void client.invalidateQueries({ queryKey: ["namespaces"] });
       onClose();
     },
   });
   const numbers = [
-    ["Releases kept of an item", "releases-max", releasesMax, setReleasesMax, "1 to 1,000"],
-    ["Days that replaced releases stay", "days", days, setDays, "for ever"],
-    ["Days to restore what was deleted", "deleted-days", deletedDays, setDeletedDays, "1 to 3,650"],
+    ["Maximum releases per item", "releases-max", releasesMax, setReleasesMax, "1 to 1,000"],
+    ["Old release retention (days)", "days", days, setDays, "Unlimited"],
+    ["Deleted item retention (days)", "deleted-days", deletedDays, setDeletedDays, "1 to 3,650"],
   ] as const;
   return (
     <FormDialog
@@ -89,9 +89,11 @@ export function NamespaceForm({
         ))}
       </FormFieldGroup>
       <FormFieldGroup
-        header={<FormFieldGroupHeader titleText={{ text: "Changes", id: "namespace-changes" }} />}
+        header={
+          <FormFieldGroupHeader titleText={{ text: "Change control", id: "namespace-changes" }} />
+        }
       >
-        <FormGroup label="Approvals that a change needs" fieldId="approvals">
+        <FormGroup label="Required approvals" fieldId="approvals">
           <TextInput
             id="approvals"
             type="number"

@@ -41,7 +41,7 @@ export function NamespacesPage() {
           ) : (
             <>
               <div className="config-filters">
-                <Find label="Find a namespace" value={search} onChange={setSearch} />
+                <Find label="Search namespaces" value={search} onChange={setSearch} />
               </div>
               <Namespaces all={all} search={search} onDo={setDoing} />
             </>
@@ -97,14 +97,14 @@ function Namespaces({
         ),
       },
       {
-        name: "History",
+        name: "Retention",
         width: "minmax(8rem, 15rem)",
         wideOnly: true,
         cell: ({ history }) =>
-          `the last ${counted(history.releasesMax, "release")}${history.days === null ? "" : `, ${history.days} days`}`,
+          `${counted(history.releasesMax, "release")}${history.days === null ? "" : `, ${counted(history.days, "day")}`}`,
       },
       {
-        name: "Changed",
+        name: "Last modified",
         width: "9rem",
         wideOnly: true,
         cell: ({ modified }) => <When at={modified} />,

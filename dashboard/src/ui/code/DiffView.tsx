@@ -75,7 +75,7 @@ export default function DiffView({
                 mergeControls: editable,
                 ...shared,
               }),
-              EditorState.phrases.of({ Accept: "Keep", Reject: "Take back" }),
+              EditorState.phrases.of({ Accept: "Keep", Reject: "Revert" }),
             ],
           }),
         })
@@ -115,7 +115,7 @@ export default function DiffView({
 function takeButton(): HTMLElement {
   const button = document.createElement("button");
   button.textContent = "→";
-  button.title = "Take this side";
+  button.title = "Use the left side";
   button.setAttribute("aria-label", button.title);
   return button;
 }

@@ -151,7 +151,9 @@ const TYPED_OVER = EditorView.domEventHandlers({
 /** To be written in. Escape, then Tab leaves it; code.css says so, too. */
 export const EDITABLE: Extension = [
   TYPED_OVER,
-  EditorView.contentAttributes.of({ "aria-description": "Escape, then Tab leaves the text" }),
+  EditorView.contentAttributes.of({
+    "aria-description": "Press Escape, then Tab to leave the editor",
+  }),
   history(),
   drawSelection(),
   indentOnInput(),
