@@ -134,7 +134,7 @@ test("a counter is created and set, with all its digits, and not over what someb
   await stage.muster.call("POST", "namespaces/shop/counters/orders", { add: 5 });
   await dialog.getByText("It is 9,007,199,254,740,995 now.").waitFor();
   expect(await dialog.getByRole("button", { name: "Delete" }).isDisabled()).toBe(true);
-  await dialog.getByRole("button", { name: "Go on all the same" }).click();
+  await dialog.getByRole("button", { name: "Continue anyway" }).click();
   await dialog.getByRole("button", { name: "Delete" }).click();
   await page.getByText("Not set").waitFor();
   visitor.expectNoComplaints();

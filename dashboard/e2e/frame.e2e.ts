@@ -74,7 +74,7 @@ test("a few letters lead anywhere, and the theme stays chosen", async () => {
   const { page } = visitor;
   await visitor.go("/ns/shop/configs");
   await page.keyboard.press("Control+k");
-  await page.getByRole("combobox", { name: "Where to?" }).fill("limits");
+  await page.getByRole("combobox", { name: "Search" }).fill("limits");
   await page.getByRole("option", { name: /checkout\/limits.json/ }).waitFor();
   await visitor.inspect("palette");
   await page.keyboard.press("Enter");
@@ -85,7 +85,7 @@ test("a few letters lead anywhere, and the theme stays chosen", async () => {
     port: 80,
   });
   await page.keyboard.press("Control+k");
-  await page.getByRole("combobox", { name: "Where to?" }).fill("paym");
+  await page.getByRole("combobox", { name: "Search" }).fill("paym");
   await page.getByRole("option", { name: /payment/ }).waitFor();
   await page.goBack();
   await page.getByRole("dialog").waitFor({ state: "detached" });
@@ -101,7 +101,7 @@ test("a namespace that is not there is no place to work in", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/ns/sohp/services");
-  await page.getByText("There is no such namespace").waitFor();
+  await page.getByText("Namespace not found").waitFor();
   await visitor.inspect("no-namespace");
   expect(await page.getByRole("link", { name: "Configs" }).count()).toBe(0);
   // Somebody does what the screen says.

@@ -223,7 +223,7 @@ test("a release that comes while one deletes the item is not deleted unseen", as
   await dialog.getByRole("row", { name: /db\.pool/ }).waitFor();
   expect(await button.isDisabled()).toBe(true);
   await visitor.inspect("item-delete");
-  await dialog.getByRole("button", { name: "Go on all the same" }).click();
+  await dialog.getByRole("button", { name: "Continue anyway" }).click();
   await button.click();
   await page.getByText("This item was deleted").waitFor();
   visitor.expectNoComplaints();

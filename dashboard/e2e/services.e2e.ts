@@ -248,7 +248,7 @@ test("settings are saved with what others set beside them", async () => {
   await stage.muster.call("PUT", "namespaces/shop/services/payment", { owner: "team-ops" });
   await dialog.getByText("Owner: team-ops").waitFor();
   expect(await dialog.getByRole("button", { name: "Set back" }).isDisabled()).toBe(true);
-  await dialog.getByRole("button", { name: "Go on all the same" }).click();
+  await dialog.getByRole("button", { name: "Continue anyway" }).click();
   await dialog.getByRole("button", { name: "Set back" }).click();
   await dialog.waitFor({ state: "detached" });
   expect(await stage.muster.call("GET", "namespaces/shop/services/payment")).toMatchObject({

@@ -25,17 +25,17 @@ test("who has a token gets in, sees what it gives, and is out when it is over", 
   const visitor = await stage.visitor();
   const { page } = visitor;
   await page.goto(`${stage.url}/#/ns/shop/configs`);
-  await page.getByRole("button", { name: "I have a token" }).click();
+  await page.getByRole("button", { name: "Use a token" }).click();
   await page.getByLabel("Token").fill("guessed");
   await page.getByRole("button", { name: "Sign in" }).click();
-  await page.getByText("That does not let you in").waitFor();
+  await page.getByText("Sign-in failed").waitFor();
   await visitor.inspect("sign-in");
   await page.getByLabel("Token").fill(String(token));
   await page.keyboard.press("Enter");
   await page.getByRole("heading", { level: 1, name: "Configs" }).waitFor();
 
   // The menu has what one may see.
-  const menu = page.getByRole("navigation", { name: "Screens" });
+  const menu = page.getByRole("navigation", { name: "Main" });
   await expect.poll(() => menu.getByRole("link", { name: "Members" }).count()).toBe(0);
   expect(await menu.getByRole("link").allTextContents()).toEqual([
     "Namespaces",
@@ -72,12 +72,12 @@ test("who may see configs but not services finds the configs", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await page.goto(`${stage.url}/#/ns/depot/configs`);
-  await page.getByRole("button", { name: "I have a token" }).click();
+  await page.getByRole("button", { name: "Use a token" }).click();
   await page.getByLabel("Token").fill(String(token));
   await page.keyboard.press("Enter");
   await page.getByRole("link", { name: "shelves.yaml" }).waitFor();
   await page.keyboard.press("Control+k");
-  await page.getByRole("combobox", { name: "Where to?" }).fill("shelv");
+  await page.getByRole("combobox", { name: "Search" }).fill("shelv");
   await page.getByRole("option", { name: /shelves.yaml/ }).waitFor();
 
   await page.goto(`${stage.url}/#/`);
@@ -102,7 +102,7 @@ test("who may not reveal a secret sees that there is one, and no more", async ()
   const visitor = await stage.visitor();
   const { page } = visitor;
   await page.goto(`${stage.url}/#/ns/vault/configs/db.properties`);
-  await page.getByRole("button", { name: "I have a token" }).click();
+  await page.getByRole("button", { name: "Use a token" }).click();
   await page.getByLabel("Token").fill(String(token));
   await page.keyboard.press("Enter");
   await page.getByText("You need the reveal permission").waitFor();
@@ -119,7 +119,7 @@ test("who signs out is asked again, also after a reload", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await page.goto(stage.url);
-  await page.getByRole("button", { name: "I have a token" }).click();
+  await page.getByRole("button", { name: "Use a token" }).click();
   await page.getByLabel("Token").fill(await stage.muster.firstToken());
   await page.getByRole("button", { name: "Sign in" }).click();
   await page.getByRole("heading", { level: 1, name: "Overview" }).waitFor();

@@ -16,7 +16,7 @@ const client = createQueryClient();
 keepLive(client, stream);
 
 const root = document.getElementById("root");
-if (root === null) throw new Error("index.html has no place for the page");
+if (root === null) throw new Error("index.html has no #root element");
 createRoot(root).render(
   <StrictMode>
     <QueryClientProvider client={client}>

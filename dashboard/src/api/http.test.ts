@@ -33,3 +33,15 @@ test("a write is not given up: only its answer tells what became of it", async (
   await vi.advanceTimersByTimeAsync(60_000);
   expect(settled).not.toHaveBeenCalled();
 });
+
+test("an ETag weakened by a proxy yields its revision and a strong If-Match", async () => {
+  const sent: (string | null)[] = [];
+  vi.stubGlobal("fetch", (_: URL, { headers }: { headers: Headers }) => {
+    sent.push(headers.get("If-Match"));
+    return Promise.resolve(new Response("{}", { headers: { ETag: 'W/"42"' } }));
+  });
+  const { etag, headers } = await call("GET", "tree/a");
+  await call("PUT", "tree/a", { ifRevision: etag });
+  await call("PUT", "tree/a", { headers: { "If-Match": headers.get("ETag") ?? "" } });
+  expect(sent).toEqual([null, '"42"', '"42"']);
+});

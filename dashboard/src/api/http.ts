@@ -87,6 +87,9 @@ function headersOf(method: string, options: Options): Headers {
   if (options.body !== undefined && !headers.has("Content-Type")) {
     headers.set("Content-Type", "application/json");
   }
+  // A compressing proxy turns "42" into W/"42". The revision is the same, but If-Match rejects weak tags.
+  const tag = headers.get("If-Match");
+  if (tag?.startsWith("W/")) headers.set("If-Match", tag.slice(2));
   if (options.ifRevision === 0) headers.set("If-None-Match", "*");
   else if (options.ifRevision !== undefined) headers.set("If-Match", `"${options.ifRevision}"`);
   return headers;
@@ -134,7 +137,7 @@ async function send(method: string, path: string, options: Options): Promise<Res
     });
   } catch (failure) {
     if (options.signal?.aborted) throw failure;
-    throw new ApiProblem(0, "unreachable", "The server does not answer. Is it running?");
+    throw new ApiProblem(0, "unreachable", "Cannot reach the server. Check that it is running.");
   } finally {
     clearTimeout(silence);
   }

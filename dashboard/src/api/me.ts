@@ -1,42 +1,29 @@
-import { keepPreviousData, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { call, get, type Schemas } from "./http";
 
-/** Who one is to the server, and whom it lets in. */
+/** The current user, their grants, and the node's authentication mode. */
 export type Caller = Schemas["Caller"];
 
 export const ME = "me";
+
+/** Only administrators receive events for role changes, so grants are polled. */
+const POLL_MILLIS = 30_000;
 
 export function useMe() {
   return useQuery({
     queryKey: [ME],
     queryFn: ({ signal }) => get<Caller>("access/me", { signal }),
+    refetchInterval: ({ state }) => state.error?.status !== 401 && POLL_MILLIS,
   });
 }
 
-/** Which of these one may not do, as far as that is known: verbs with addresses, such as `read /cluster`. */
-export function useDenied(needs: readonly string[]): readonly string[] {
+/** Whether the server has authenticated the user, and so records their name itself. */
+export function useSignedIn(): boolean {
   const me = useMe().data;
-  const denied = useQuery({
-    queryKey: [ME, "denied", needs],
-    queryFn: async ({ signal }) => {
-      const decided = await Promise.all(
-        needs.map((need) => {
-          // Names of items may have spaces, too.
-          const end = need.indexOf(" ");
-          const [verb, on] = [need.slice(0, end), need.slice(end + 1)];
-          return get<Schemas["Decided"]>("access/can", { signal, query: { verb, on } });
-        }),
-      );
-      return needs.filter((_, index) => decided[index]?.allowed === false);
-    },
-    // Who is not asked for a token may do everything.
-    enabled: me !== undefined && me.kind !== "anyone",
-    placeholderData: keepPreviousData,
-  });
-  return denied.data ?? [];
+  return me !== undefined && me.kind !== "anyone";
 }
 
-/** Signs the browser in, by a token or by a name and a password; no page can read what it keeps of it. */
+/** Signs in with a token, or a username and password. The server sets an HttpOnly cookie. */
 export function signIn(body: Schemas["SignIn"]) {
   return call("POST", "access/session", { body });
 }

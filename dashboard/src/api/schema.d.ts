@@ -1959,6 +1959,7 @@ export interface components {
             renew?: components["schemas"]["ToRenew"][];
         };
         Caller: {
+            grants: components["schemas"]["KnownGrant"][];
             kind: string;
             lets: string;
             name: string;

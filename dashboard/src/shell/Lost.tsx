@@ -18,22 +18,22 @@ export function Lost() {
   if (reloads) return <Reload />;
   return (
     <EmptyState
-      titleText={failure === undefined ? "There is no such screen" : "This screen failed"}
+      titleText={failure === undefined ? "Page not found" : "This page failed to load"}
       headingLevel="h1"
     >
       <EmptyStateBody>
-        {failure instanceof Error ? failure.message : "The address may be of an older version."}
+        {failure instanceof Error ? failure.message : "The link may be incorrect or out of date."}
       </EmptyStateBody>
       <EmptyStateFooter>
         <EmptyStateActions>
           {failure !== undefined && (
             // What a screen is made of may have been replaced by a newer version of the server.
             <Button variant="secondary" onClick={() => location.reload()}>
-              Load the page again
+              Reload
             </Button>
           )}
           <Button component={(properties) => <Link {...properties} to="/" />}>
-            To the overview
+            Go to overview
           </Button>
         </EmptyStateActions>
       </EmptyStateFooter>

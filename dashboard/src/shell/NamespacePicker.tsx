@@ -31,13 +31,13 @@ export function NamespacePicker({ namespace }: { namespace: string }) {
       onSelect={(_, value) => choose(String(value))}
       toggle={(toggle) => (
         <MenuToggle ref={toggle} isExpanded={open} onClick={() => setOpen(!open)}>
-          {namespace === "" ? "Choose a namespace" : namespace}
+          {namespace === "" ? "Select namespace" : namespace}
         </MenuToggle>
       )}
       isScrollable
     >
       {(namespaces.data?.length ?? 0) > 10 && (
-        <Find label="Find a namespace" value={search} onChange={setSearch} />
+        <Find label="Filter namespaces" value={search} onChange={setSearch} />
       )}
       <SelectList>
         {found.slice(0, SHOWN_MAX).map(({ name, description }) => (
@@ -47,7 +47,7 @@ export function NamespacePicker({ namespace }: { namespace: string }) {
         ))}
         <Divider key="divider" component="li" />
         <SelectOption key="all" value="">
-          All namespaces …
+          All namespaces
         </SelectOption>
       </SelectList>
     </Select>

@@ -7,11 +7,10 @@ export function NoNamespace({ name }: { name: string }) {
   return (
     <Screen title={name} trail={[["Namespaces", "/namespaces"]]}>
       <Teach
-        title="There is no such namespace"
+        title="Namespace not found"
         curl={`curl -X PUT $api/namespaces/${encodeURIComponent(name)}`}
       >
-        It was deleted, or never created. <Link to="/namespaces">The others</Link> are still there;
-        and this creates it:
+        It may have been deleted. <Link to="/namespaces">View all namespaces</Link>, or create it:
       </Teach>
     </Screen>
   );

@@ -69,7 +69,7 @@ export function Palette({ namespace, onClose }: { namespace: string; onClose: ()
   const screens: Target[] = usePlaces(namespace)
     .flatMap(([, places]) => places)
     .filter((place) => `${place.name} ${place.words}`.toLowerCase().includes(wanted))
-    .map((place) => ({ name: place.name, kind: "screen", path: pathIn(place, namespace) }));
+    .map((place) => ({ name: place.name, kind: "page", path: pathIn(place, namespace) }));
   const others: Target[] = (namespaces.data ?? [])
     .filter(({ name }) => wanted !== "" && name.toLowerCase().includes(wanted))
     .map(({ name }) => ({
@@ -94,8 +94,8 @@ export function Palette({ namespace, onClose }: { namespace: string; onClose: ()
       <div className="muster-palette">
         <TextInput
           autoFocus
-          aria-label="Where to?"
-          placeholder="A screen, a namespace, a service, a config"
+          aria-label="Search"
+          placeholder="Search pages, namespaces, services and configs"
           role="combobox"
           aria-expanded
           aria-controls="palette-found"
@@ -115,7 +115,7 @@ export function Palette({ namespace, onClose }: { namespace: string; onClose: ()
         />
         <Menu isPlain role="listbox" onSelect={(_, value) => go(found[Number(value)])}>
           <MenuContent>
-            <MenuList id="palette-found" aria-label="Found">
+            <MenuList id="palette-found" aria-label="Results">
               {found.map((target, index) => (
                 <MenuItem
                   key={`${target.kind} ${target.path}`}
@@ -132,7 +132,7 @@ export function Palette({ namespace, onClose }: { namespace: string; onClose: ()
         </Menu>
         {found.length === 0 && (
           <p className="muster-subtle" role="status">
-            {named.isFetching ? "Looking …" : "Nothing has this in its name."}
+            {named.isFetching ? "Searching…" : "No results."}
           </p>
         )}
       </div>

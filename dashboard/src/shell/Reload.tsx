@@ -29,11 +29,11 @@ export function Reload() {
     location.reload();
   }, [page.isSuccess]);
   return (
-    <EmptyState titleText="This screen is on its way" headingLevel="h1" icon={Spinner}>
+    <EmptyState titleText="Loading page" headingLevel="h1" icon={Spinner}>
       <EmptyStateBody>
         {page.isError
-          ? "The server does not answer. The screen appears as soon as it does."
-          : "The page is loaded again, for the server has a newer one."}
+          ? "Cannot reach the server. The page will load when the connection is restored."
+          : "The dashboard was updated. Reloading."}
       </EmptyStateBody>
     </EmptyState>
   );

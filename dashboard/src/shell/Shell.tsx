@@ -25,7 +25,6 @@ import { useMe } from "../api/me";
 import { useUnknown } from "../api/namespaces";
 import { Notices } from "../ui/notices";
 import { NAMESPACE, useStored } from "../ui/stored";
-import { Author } from "./Author";
 import { keepFocus } from "./focus";
 import { LiveBadge } from "./LiveBadge";
 import { NamespacePicker } from "./NamespacePicker";
@@ -33,6 +32,7 @@ import { NoNamespace } from "./NoNamespace";
 import { Palette } from "./Palette";
 import { namespaceOf, pathIn, usePlaces } from "./places";
 import { isDark, THEME, toggleTheme } from "./theme";
+import { UserMenu } from "./UserMenu";
 
 /** Most who come are in already. */
 const SignIn = lazy(async () => ({ default: (await import("./SignIn")).SignIn }));
@@ -162,12 +162,12 @@ function TopBar({
           <NamespacePicker namespace={namespace} />
           <Button variant="control" icon={<SearchIcon />} onClick={onFind} className="muster-find">
             <span className="muster-find-words">
-              Go to … <kbd>Ctrl K</kbd>
+              Go to… <kbd>Ctrl K</kbd>
             </span>
           </Button>
           <span className="muster-spring" />
           <LiveBadge />
-          <Author />
+          <UserMenu />
           <Button
             variant="plain"
             aria-label={dark ? "Light theme" : "Dark theme"}
@@ -191,7 +191,7 @@ function Menu({
 }) {
   const groups = usePlaces(namespace);
   return (
-    <Nav aria-label="Screens" onSelect={onSelect}>
+    <Nav aria-label="Main" onSelect={onSelect}>
       {groups.map(([title, places]) => {
         const items = places.map((place) => {
           const path = pathIn(place, namespace);

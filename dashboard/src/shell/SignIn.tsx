@@ -52,7 +52,7 @@ export function SignIn({ singleSignOn }: { singleSignOn: boolean }) {
             }}
           >
             {!byToken && (
-              <FormGroup label="Name" fieldId="name">
+              <FormGroup label="Username" fieldId="name">
                 <TextInput
                   id="name"
                   autoComplete="username"
@@ -76,14 +76,12 @@ export function SignIn({ singleSignOn }: { singleSignOn: boolean }) {
               />
               {byToken && (
                 <Hint>
-                  Such as muster_jane_… The first one of a cluster is in the file admin-token, in
-                  the data directory of the node that has made it.
+                  The initial admin token is in the file admin-token, in the data directory of the
+                  node that created it.
                 </Hint>
               )}
             </FormGroup>
-            {entering.error && (
-              <ProblemAlert title="That does not let you in" problem={entering.error} />
-            )}
+            {entering.error && <ProblemAlert title="Sign-in failed" problem={entering.error} />}
             <Button
               type="submit"
               isDisabled={
@@ -106,7 +104,7 @@ export function SignIn({ singleSignOn }: { singleSignOn: boolean }) {
                 entering.reset();
               }}
             >
-              {byToken ? "I have a name and a password" : "I have a token"}
+              {byToken ? "Use a password" : "Use a token"}
             </Button>
           </Form>
         </CardBody>

@@ -1,4 +1,4 @@
-import { useDenied } from "../api/me";
+import { usePermissions, type Verb } from "../api/permissions";
 import { NAMESPACE } from "../ui/stored";
 
 export interface Place {
@@ -7,8 +7,8 @@ export interface Place {
   readonly path: string;
   /** What else people call it, for the command palette. */
   readonly words: string;
-  /** What one has to be allowed to see anything there: a verb and an address. */
-  readonly needs?: string;
+  /** The permission that the page requires: a verb and a resource. */
+  readonly needs?: `${Verb} /${string}`;
 }
 
 /** Screens in groups, as the navigation has them. */
@@ -91,14 +91,13 @@ const PLACES: Places = [
 /** The screens that one may see, those of a namespace only if there is one. */
 export function usePlaces(namespace: string): Places {
   const groups = PLACES.filter(([title]) => title !== "Namespace" || namespace !== "");
-  const needOf = ({ needs = "" }: Place) => needs.replace(":namespace", namespace);
-  const needs = new Set(groups.flatMap(([, places]) => places.map(needOf)));
-  needs.delete("");
-  const denied = useDenied([...needs]);
-  return groups.map(([title, places]) => [
-    title,
-    places.filter((place) => !denied.includes(needOf(place))),
-  ]);
+  const { can } = usePermissions();
+  const isAllowed = ({ needs }: Place) => {
+    if (needs === undefined) return true;
+    const [verb, resource] = needs.split(" ") as [Verb, string];
+    return can(verb, resource.replace(":namespace", namespace));
+  };
+  return groups.map(([title, places]) => [title, places.filter(isAllowed)]);
 }
 
 /** The path of a place in a namespace. */

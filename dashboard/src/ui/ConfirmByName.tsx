@@ -67,14 +67,14 @@ export function ConfirmByName({
       <Content>{children}</Content>
       {overtaken && (
         <Overtaken
-          action={gone ? "Close" : "Go on all the same"}
+          action={gone ? "Close" : "Continue anyway"}
           onSeen={() => {
             doing.reset();
             if (gone) onClose();
             else setSeen(revision);
           }}
         >
-          {gone ? "It is gone already." : meanwhile?.(seen)}
+          {gone ? "It has already been deleted." : meanwhile?.(seen)}
         </Overtaken>
       )}
       <FormGroup label={`Type ${name} to confirm`} fieldId={field}>

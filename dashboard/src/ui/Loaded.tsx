@@ -6,7 +6,7 @@ import type { ApiProblem } from "../api/http";
 /** What went wrong, in the server's own words. */
 export function ProblemAlert({
   problem,
-  title = "That did not work",
+  title = "Request failed",
   onRetry,
 }: {
   problem: ApiProblem;
@@ -45,7 +45,7 @@ export function Loaded<T>({
       <>
         {query.isError && (
           <ProblemAlert
-            title="This is the last that was known"
+            title="Refresh failed. This data may be out of date."
             problem={query.error}
             onRetry={() => void query.refetch()}
           />

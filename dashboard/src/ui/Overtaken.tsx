@@ -18,7 +18,7 @@ export function Overtaken({
       isInline
       component="p"
       variant="warning"
-      title="Somebody was faster"
+      title="Changed by someone else"
       actionLinks={<AlertActionLink onClick={onSeen}>{action}</AlertActionLink>}
     >
       {children}

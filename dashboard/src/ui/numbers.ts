@@ -23,10 +23,10 @@ export function counted(count: number, one: string, many = `${one}s`): string {
   return `${whole(count)} ${count === 1 ? one : many}`;
 }
 
-/** Such as "3 tokens", or "The first 200 of 1,234. Search to see others." */
+/** Such as "3 tokens", or "Showing 200 of 1,234. Search to narrow the list." */
 export function firstOf(shownMax: number, count: number, one: string): string {
   return count > shownMax
-    ? `The first ${whole(shownMax)} of ${whole(count)}. Search to see others.`
+    ? `Showing ${whole(shownMax)} of ${whole(count)}. Search to narrow the list.`
     : counted(count, one);
 }
 

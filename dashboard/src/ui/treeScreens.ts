@@ -35,14 +35,14 @@ export function screenOf(
   if (branch === "services") {
     const service = rest[0];
     return service === undefined
-      ? { name: `Services of ${namespace}`, to: `${at}/services` }
+      ? { name: `Services in ${namespace}`, to: `${at}/services` }
       : { name: `Service ${service}`, to: serviceAddress(namespace, service) };
   }
   if (branch === "config" || branch === "history") {
     // The history of an item is one node: the slashes of its name are encoded there.
     const item = branch === "config" ? rest.join("/") : decodeURIComponent(rest[0] ?? "");
     return item === ""
-      ? { name: `Configs of ${namespace}`, to: `${at}/configs` }
+      ? { name: `Configs in ${namespace}`, to: `${at}/configs` }
       : { name: `Config ${item}`, to: itemAddress(namespace, item) };
   }
   return undefined;
@@ -54,7 +54,7 @@ function screenOfMuster(part: string | undefined, rest: readonly string[]): Tree
   const [namespace, kind, name] = rest;
   if (part !== "coordination" || namespace === undefined) return undefined;
   const at = `/ns/${encodeURIComponent(namespace)}/coordination`;
-  if (kind === undefined) return { name: `Coordination of ${namespace}`, to: at };
-  if (name === undefined) return { name: `${kind} of ${namespace}`, to: `${at}/${kind}` };
+  if (kind === undefined) return { name: `Coordination in ${namespace}`, to: at };
+  if (name === undefined) return { name: `${kind} in ${namespace}`, to: `${at}/${kind}` };
   return { name: `${kind} / ${name}`, to: `${at}/${kind}/${encodeURIComponent(name)}` };
 }

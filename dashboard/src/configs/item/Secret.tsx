@@ -6,7 +6,7 @@ import {
   EmptyStateFooter,
 } from "@patternfly/react-core";
 import { useState, type ReactNode } from "react";
-import { useDenied } from "../../api/me";
+import { resourceIn, useCan } from "../../api/permissions";
 import type { ItemId } from "./api";
 
 /** Shows what is secret only after one has asked for it: somebody may look over one's shoulder. */
@@ -20,8 +20,7 @@ export function Secret({
   children: ReactNode;
 }) {
   const [isAsked, setAsked] = useState(false);
-  const needs = isSecret ? [`reveal /namespaces/${id.namespace}/configs/${id.name}`] : [];
-  const isDenied = useDenied(needs).length > 0;
+  const isDenied = !useCan("reveal", resourceIn(id.namespace, "configs", id.name));
   if (!isSecret || isAsked) return children;
   return (
     <EmptyState titleText="Secret content is hidden" headingLevel="h2" variant="sm">

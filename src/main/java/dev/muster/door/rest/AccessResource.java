@@ -8,6 +8,8 @@ import dev.muster.access.SignIns;
 import dev.muster.access.Tokens;
 import dev.muster.access.Users;
 import dev.muster.access.Verb;
+import dev.muster.door.rest.RolesResource.KnownGrant;
+import dev.muster.ledger.Ledger;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.HttpMethod;
@@ -49,6 +51,7 @@ public class AccessResource {
   private final Admittance admittance;
   private final Admission admission;
   private final Authority authority;
+  private final Ledger ledger;
   private final Reads reads;
   private final SignIns signIns;
   private final SingleSignOn signOn;
@@ -58,12 +61,14 @@ public class AccessResource {
       Admission admission,
       SignIns signIns,
       Authority authority,
+      Ledger ledger,
       Reads reads,
       SingleSignOn signOn) {
     this.admittance = admittance;
     this.admission = admission;
     this.signIns = signIns;
     this.authority = authority;
+    this.ledger = ledger;
     this.reads = reads;
     this.signOn = signOn;
   }
@@ -83,12 +88,16 @@ public class AccessResource {
    * @param kind how they are known: {@code token}, {@code user}, {@code certificate}, {@code
    *     single-sign-on} or {@code anyone}
    * @param lets whom the node lets in: {@code tokens}, {@code this-machine} or {@code everybody}
+   * @param grants the permissions of all the caller's roles
    */
-  public record Caller(String name, String kind, List<String> roles, String lets) {
-    static Caller of(Identity who, Admittance admittance) {
-      String lets = admittance.name().toLowerCase(Locale.ROOT).replace('_', '-');
-      return new Caller(who.name(), who.kind().text(), who.roles(), lets);
-    }
+  public record Caller(
+      String name, String kind, List<String> roles, String lets, List<KnownGrant> grants) {}
+
+  private Caller caller(Identity who) {
+    String lets = admittance.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    List<KnownGrant> grants =
+        authority.rights(ledger.local(), who).grants().stream().map(KnownGrant::of).toList();
+    return new Caller(who.name(), who.kind().text(), who.roles(), lets, grants);
   }
 
   @GET
@@ -100,8 +109,7 @@ public class AccessResource {
       content = @Content(schema = @Schema(implementation = Caller.class)))
   public Uni<Answer> whoAmI(@Context RoutingContext context) {
     Query.of(context, Set.of());
-    return Uni.createFrom()
-        .item(Answer.of(200).withJson(Caller.of(Admission.of(context), admittance)));
+    return Uni.createFrom().item(Answer.of(200).withJson(caller(Admission.of(context))));
   }
 
   /**
@@ -165,7 +173,7 @@ public class AccessResource {
 
   private Answer signedIn(RoutingContext context, Identity who, String secret) {
     Cookies.keep(context, secret);
-    return Answer.of(200).withJson(Caller.of(who, admittance));
+    return Answer.of(200).withJson(caller(who));
   }
 
   @DELETE
@@ -185,8 +193,7 @@ public class AccessResource {
             over -> {
               Cookies.forget(context);
               return Answer.of(200)
-                  .withJson(
-                      Caller.of(new Identity(Identity.Kind.ANYONE, "", List.of()), admittance));
+                  .withJson(caller(new Identity(Identity.Kind.ANYONE, "", List.of())));
             });
   }
 
