@@ -33,7 +33,7 @@ final class Checks {
     private Document document() {
       Document known = document;
       if (known == null) {
-        known = Document.parse(format, content.data().array());
+        known = Document.parse(format, content.utf8());
         document = known;
       }
       return known;
@@ -55,7 +55,12 @@ final class Checks {
     if (!format.isText()) {
       return null;
     }
-    List<Problem> problems = Syntax.check(format, content.data().array());
+    List<Problem> problems;
+    try {
+      problems = Syntax.check(format, content.utf8());
+    } catch (FormatException e) {
+      problems = e.problems();
+    }
     if (problems.isEmpty()) {
       return null;
     }

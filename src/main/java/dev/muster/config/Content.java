@@ -1,11 +1,15 @@
 package dev.muster.config;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.muster.core.Bytes;
 import dev.muster.core.LimitExceededException;
 import dev.muster.core.Limits;
 import dev.muster.core.Node;
+import dev.muster.format.Encoding;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
+import java.nio.charset.Charset;
 import java.util.regex.Pattern;
 
 /**
@@ -86,18 +90,42 @@ public record Content(String type, Bytes data, boolean isSealed) {
   }
 
   /**
-   * What it is read as, wherever it is read: what its type says or, if that says no more than text
-   * or bytes, what the item's name stands for. So nobody is configured by what was not checked.
-   * Text in another charset than UTF-8 is bytes that nobody looks into.
+   * Returns the format given by the content type or, for plain text and the default type, by the
+   * item's extension.
    */
   public Format format(String item) {
-    Format said;
-    try {
-      said = Format.ofContentType(type);
-    } catch (FormatException otherCharset) {
-      return Format.BINARY;
-    }
+    Format said = Format.ofContentType(type);
     boolean saysLittle = said == Format.TEXT || type.equals(TYPE_DEFAULT);
     return saysLittle ? Format.ofName(item).filter(Format::isStructured).orElse(said) : said;
+  }
+
+  /**
+   * Returns the data transcoded from its declared charset. UTF-8 data is returned as is, neither
+   * copied nor validated.
+   *
+   * @throws FormatException if the charset is unsupported or the data is invalid in it
+   */
+  public byte[] utf8() {
+    return charset().equals(UTF_8) ? data.array() : text().getBytes(UTF_8);
+  }
+
+  /**
+   * Decodes the data, keeping a byte order mark.
+   *
+   * @throws FormatException if the charset is unsupported or the data is invalid in it
+   */
+  public String text() {
+    return Encoding.decode(data.array(), charset());
+  }
+
+  /**
+   * Returns this content with edited text, in the same charset and with the same byte order mark.
+   */
+  Content withText(String edited) {
+    return new Content(type, Bytes.wrap(Encoding.encodeLike(data.array(), charset(), edited)));
+  }
+
+  Charset charset() {
+    return Encoding.charset(type, data.array());
   }
 }

@@ -1,6 +1,5 @@
 package dev.muster.config;
 
-import dev.muster.core.Bytes;
 import dev.muster.core.Node;
 import dev.muster.core.State;
 import dev.muster.format.Document;
@@ -189,17 +188,16 @@ final class Edits {
                 Map.of("format", format.contentType())));
       }
       try {
-        MergePatch.Patched after =
-            change.apply(Document.parse(format, before.data().array())).orElse(null);
+        MergePatch.Patched after = change.apply(Document.parse(format, before.utf8())).orElse(null);
         if (after == null) {
           return new Impossible(
               new Outcome.Refused(
                   Outcome.Reason.UNKNOWN_PROPERTY,
                   "the item '" + name + "' has no property with this key"));
         }
-        Bytes data = Bytes.utf8(after.text());
+
         return new Edition(
-            new Content(before.type(), data),
+            before.withText(after.text()),
             metadata(item),
             Releases.Action.PUBLISHED,
             0,

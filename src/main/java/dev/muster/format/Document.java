@@ -4,30 +4,46 @@ import dev.muster.format.Value.Mapping;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
- * A well-formed content of a structured format.
+ * One parsed document of a file. YAML and properties files can have several.
  *
- * @param text as it is written
- * @param root what it says; a mapping for every format but YAML and JSON, which may hold any value
+ * @param text the whole file without its byte order mark; spans are relative to it
+ * @param index the position among the file's non-empty documents, from 0
+ * @param root a mapping, except in YAML and JSON, which allow any value
  */
-public record Document(Format format, String text, Value root) {
+public record Document(Format format, String text, int index, Value root) {
   /**
-   * Reads a content. A YAML stream without a document is an empty mapping.
+   * Parses the non-empty documents of a UTF-8 file, skipping a leading byte order mark.
    *
-   * @throws FormatException if it is not well-formed, too large or too deep, if the format has no
-   *     structure, or if YAML holds several documents: which of them is meant, nobody could say
+   * @throws FormatException if the file is malformed, exceeds a limit or is not structured
    */
-  public static Document parse(Format format, byte[] content) {
-    if (!format.isStructured()) {
-      throw new FormatException("Content of " + format.contentType() + " has no properties.");
-    }
-    return parse(format, SourceText.decode(content));
+  public static List<Document> parseAll(Format format, byte[] content) {
+    SourceText source = decode(format, content);
+    return source.isBlank() ? List.of() : parseAll(format, source);
   }
 
   /**
-   * Whether a content may say much more than its length tells: by aliases of YAML or substitutions
-   * of HOCON. A quick look, which errs on that side.
+   * Parses a file with at most one document. Empty YAML or properties yield an empty mapping.
+   *
+   * @throws FormatException as {@link #parseAll}, or if there are several documents
+   */
+  public static Document parse(Format format, byte[] content) {
+    SourceText source = decode(format, content);
+    List<Document> documents = parseAll(format, source);
+    if (documents.size() > 1) {
+      throw new FormatException(
+          Problem.at(
+              documents.get(1).root().span(),
+              "Expected one document, but found " + documents.size() + "."));
+    }
+    return documents.isEmpty() ? empty(format, source) : documents.get(0);
+  }
+
+  /**
+   * Returns whether YAML aliases or HOCON substitutions could expand the content. This is a quick
+   * scan that allows false positives.
    */
   public static boolean mayGrow(Format format, byte[] content) {
     return switch (format) {
@@ -50,33 +66,33 @@ public record Document(Format format, String text, Value root) {
     return parse(format, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  static Document parse(Format format, SourceText source) {
-    return new Document(
-        format,
-        source.text(),
+  static List<Document> parseAll(Format format, SourceText source) {
+    List<Value> roots =
         switch (format) {
           case PROPERTIES -> PropertiesReader.read(source);
-          case YAML -> single(YamlReader.read(source), source);
-          case JSON -> JsonReader.read(source);
-          case TOML -> TomlReader.read(source);
-          case XML -> XmlReader.read(source);
-          case HOCON -> HoconReader.read(source);
+          case YAML -> YamlReader.read(source);
+          case JSON -> List.of(JsonReader.read(source));
+          case TOML -> List.of(TomlReader.read(source));
+          case XML -> List.of(XmlReader.read(source));
+          case HOCON -> List.of(HoconReader.read(source));
           case TEXT, BINARY -> throw new IllegalArgumentException(format.toString());
-        });
+        };
+    return IntStream.range(0, roots.size())
+        .mapToObj(i -> new Document(format, source.text(), i, roots.get(i)))
+        .toList();
   }
 
-  private static Value single(List<Value> documents, SourceText source) {
-    if (documents.size() > 1) {
-      throw new FormatException(
-          Problem.at(
-              documents.get(1).span(),
-              "There are "
-                  + documents.size()
-                  + " YAML documents; a content with properties has one. Make each an item."));
-    }
+  /** Returns an empty mapping at the end of a file that has no documents. */
+  static Document empty(Format format, SourceText source) {
     int end = source.text().length();
-    return documents.isEmpty()
-        ? new Mapping(Map.of(), false, source.span(end, end))
-        : documents.get(0);
+    return new Document(
+        format, source.text(), 0, new Mapping(Map.of(), false, source.span(end, end)));
+  }
+
+  private static SourceText decode(Format format, byte[] content) {
+    if (!format.isStructured()) {
+      throw new FormatException("Content of type " + format.contentType() + " has no properties.");
+    }
+    return SourceText.decode(content);
   }
 }

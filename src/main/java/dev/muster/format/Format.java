@@ -12,7 +12,7 @@ public enum Format {
   TOML("application/toml"),
   XML("application/xml"),
   HOCON("application/hocon"),
-  /** UTF-8 text of no further form. */
+  /** Unstructured text. */
   TEXT("text/plain"),
   /** Bytes that nobody looks into. */
   BINARY("application/octet-stream");
@@ -61,7 +61,7 @@ public enum Format {
     return contentType;
   }
 
-  /** Whether contents are UTF-8 text. */
+  /** Whether contents are text. */
   public boolean isText() {
     return this != BINARY;
   }
@@ -82,29 +82,12 @@ public enum Format {
   }
 
   /**
-   * The format that a content type names. Parameters are ignored but for {@code charset}. A type
-   * with the suffix {@code +json}, {@code +yaml} or {@code +xml} is of that format; another {@code
-   * text/*} is {@link #TEXT}, and what is not known here {@link #BINARY}.
-   *
-   * @throws FormatException if the format is text and the charset is not UTF-8 (US-ASCII is a part
-   *     of it)
+   * Returns the format of a content type, ignoring parameters. The suffixes {@code +json}, {@code
+   * +yaml} and {@code +xml} count; other {@code text/*} types are {@link #TEXT} and the rest {@link
+   * #BINARY}.
    */
   public static Format ofContentType(String contentType) {
-    String[] parts = contentType.split(";", -1);
-    Format format = ofType(parts[0].strip().toLowerCase(Locale.ROOT));
-    for (int i = 1; i < parts.length && format.isText(); i++) {
-      String parameter = parts[i].strip().toLowerCase(Locale.ROOT);
-      if (parameter.startsWith("charset=")) {
-        String charset = parameter.substring("charset=".length()).replace("\"", "").strip();
-        if (!charset.equals("utf-8") && !charset.equals("utf8") && !charset.equals("us-ascii")) {
-          throw new FormatException("The charset is " + charset + "; only UTF-8 is stored.");
-        }
-      }
-    }
-    return format;
-  }
-
-  private static Format ofType(String type) {
+    String type = contentType.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
     Format known = ALIASES.get(type);
     if (known != null) {
       return known;

@@ -1,15 +1,16 @@
 package dev.muster.format;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Sets or removes one key of a properties text; everything else stays, byte by byte. */
 final class PropertiesEditor {
   static String set(Document document, String key, String value) {
     String text = document.text();
     SourceText source = new SourceText(text);
-    Map<String, PropertiesReader.Entry> entries = PropertiesReader.entries(source);
-    PropertiesReader.Entry entry = entries.get(key);
+    PropertiesReader.Entry entry = entry(source, document, key);
     if (entry == null) {
       return appended(source, line(key, value));
     }
@@ -28,7 +29,7 @@ final class PropertiesEditor {
   static Optional<String> remove(Document document, String key) {
     String text = document.text();
     SourceText source = new SourceText(text);
-    PropertiesReader.Entry entry = PropertiesReader.entries(source).get(key);
+    PropertiesReader.Entry entry = entry(source, document, key);
     if (entry == null) {
       return Optional.empty();
     }
@@ -42,7 +43,13 @@ final class PropertiesEditor {
     return Optional.of(text.substring(0, start) + text.substring(end));
   }
 
-  /** The line that says it, without its terminator. */
+  private static PropertiesReader.@Nullable Entry entry(
+      SourceText source, Document document, String key) {
+    List<Map<String, PropertiesReader.Entry>> documents = PropertiesReader.entries(source);
+    return documents.isEmpty() ? null : documents.get(document.index()).get(key);
+  }
+
+  /** Formats a property as a line without a terminator. */
   static String line(String key, String value) {
     return escapedKey(key) + "=" + escaped(value, false);
   }

@@ -5,14 +5,18 @@ import dev.muster.format.Value.Member;
 import dev.muster.format.Value.Scalar;
 import dev.muster.format.Value.ScalarType;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
- * Properties as {@link java.util.Properties#load(java.io.Reader)} reads them, in UTF-8, with the
- * place of each key and value; and stricter, since that one overwrites silently: a key may stand
- * once. Keys stay flat: {@code server.port} is one name.
+ * Parses properties like {@link java.util.Properties#load(java.io.Reader)}, but records positions
+ * and rejects duplicate keys within a document. Keys stay flat: {@code server.port} is one name.
+ *
+ * <p>Documents are split as in Spring Boot: at an unindented {@code #---} or {@code !---}, unless
+ * the previous line is a comment with the same prefix or a comment comes before the next property.
  */
 final class PropertiesReader {
   /**
@@ -31,6 +35,8 @@ final class PropertiesReader {
       boolean separated,
       boolean bare) {}
 
+  private static final Pattern SEPARATOR = Pattern.compile("[#!]---[ \\t\\f]*");
+
   private final SourceText source;
   private final String text;
 
@@ -41,37 +47,50 @@ final class PropertiesReader {
   private int lineStart;
   private int next;
 
+  /** Whether a separator precedes the current logical line. */
+  private boolean startsDocument;
+
+  /** The last line where a comment disabled a separator, or 0. */
+  private int ignoredSeparatorLine;
+
   private PropertiesReader(SourceText source) {
     this.source = source;
     this.text = source.text();
   }
 
-  static Value read(SourceText source) {
-    Map<String, Member> members = new LinkedHashMap<>();
-    entries(source)
-        .forEach(
-            (key, entry) -> {
-              Span value = source.span(entry.valueStart(), entry.valueEnd());
-              members.put(
-                  key,
-                  new Member(entry.place(), new Scalar(ScalarType.STRING, entry.value(), value)));
-            });
-    return new Mapping(members, false, source.span(0, source.text().length()));
+  static List<Value> read(SourceText source) {
+    return entries(source).stream().map(document -> mapping(source, document.values())).toList();
   }
 
-  /** In their order. All that is wrong is told, not only the first. */
-  static Map<String, Entry> entries(SourceText source) {
+  private static Value mapping(SourceText source, Collection<Entry> entries) {
+    Map<String, Member> members = new LinkedHashMap<>();
+    Span whole = entries.iterator().next().place();
+    for (Entry entry : entries) {
+      Span value = source.span(entry.valueStart(), entry.valueEnd());
+      members.put(
+          entry.key(),
+          new Member(entry.place(), new Scalar(ScalarType.STRING, entry.value(), value)));
+      whole = whole.to(entry.valueEnd());
+    }
+    return new Mapping(members, false, whole);
+  }
+
+  /** Returns the entries of each non-empty document in file order, or throws all problems found. */
+  static List<Map<String, Entry>> entries(SourceText source) {
     PropertiesReader reader = new PropertiesReader(source);
     Count count = new Count();
-    Map<String, Entry> entries = new LinkedHashMap<>();
+    List<Map<String, Entry>> documents = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
     while (reader.advance() && problems.size() < FormatLimits.PROBLEMS_MAX) {
+      if (reader.startsDocument || documents.isEmpty()) {
+        documents.add(new LinkedHashMap<>());
+      }
       try {
         Entry entry = reader.entry();
         count.add(1, 1, entry.place());
-        Entry first = entries.putIfAbsent(entry.key(), entry);
+        Entry first = documents.get(documents.size() - 1).putIfAbsent(entry.key(), entry);
         if (first != null) {
-          throw Strings.duplicate(entry.key(), entry.place(), first.place());
+          problems.add(reader.duplicate(entry, first));
         }
       } catch (FormatException e) {
         problems.addAll(e.problems());
@@ -80,23 +99,44 @@ final class PropertiesReader {
     if (!problems.isEmpty()) {
       throw new FormatException(problems);
     }
-    return entries;
+    return documents;
+  }
+
+  private Problem duplicate(Entry entry, Entry first) {
+    Problem problem =
+        Strings.duplicate(entry.key(), entry.place(), first.place()).problems().get(0);
+    return ignoredSeparatorLine < first.place().line()
+        ? problem
+        : Problem.at(
+            entry.place(),
+            "%s The document separator near line %d is ignored because it is next to a comment."
+                .formatted(problem.message(), ignoredSeparatorLine));
   }
 
   /** Gathers the next logical line that is neither blank nor a comment. */
   private boolean advance() {
+    startsDocument = false;
+    char commentPrefix = 0;
     while (next < text.length()) {
       int start = skipWhite(next);
-      if (start == text.length()) {
-        next = start;
-      } else if (isBreak(text.charAt(start))) {
-        next = start + 1;
-      } else if (text.charAt(start) == '#' || text.charAt(start) == '!') {
-        next = source.lineEnd(start);
-      } else {
-        if (gather(start)) {
-          return true;
+      char first = start < text.length() ? text.charAt(start) : '\n';
+      if (first == '#' || first == '!') {
+        boolean separator = SEPARATOR.matcher(text).region(next, source.lineEnd(start)).matches();
+        if (separator && first != commentPrefix) {
+          startsDocument = true;
+        } else {
+          if (separator || startsDocument) {
+            ignoredSeparatorLine = source.lineOf(start);
+          }
+          startsDocument = false;
+          commentPrefix = first;
         }
+        next = source.nextLineStart(start);
+      } else if (isBreak(first)) {
+        commentPrefix = 0;
+        next = source.nextLineStart(start);
+      } else if (gather(start)) {
+        return true;
       }
     }
     return false;

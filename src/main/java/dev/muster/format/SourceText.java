@@ -1,9 +1,5 @@
 package dev.muster.format;
 
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CoderResult;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -28,34 +24,17 @@ final class SourceText {
     this.simple = text.codePointCount(0, text.length()) == text.length();
   }
 
-  /** Decodes UTF-8 strictly, or says where it is not. */
+  /** Decodes UTF-8 strictly and skips a leading byte order mark. */
   static SourceText decode(byte[] bytes) {
     if (bytes.length > FormatLimits.CONTENT_BYTES_MAX) {
       throw tooLong(bytes.length);
     }
-    if (startsWith(bytes, 0xFE, 0xFF) || startsWith(bytes, 0xFF, 0xFE)) {
-      throw new FormatException(
-          new Problem(1, 1, "The text starts with the byte-order mark of UTF-16; store UTF-8."));
-    }
-    ByteBuffer in = ByteBuffer.wrap(bytes);
-    CharBuffer out = CharBuffer.allocate(bytes.length);
-    CoderResult result =
-        StandardCharsets.UTF_8
-            .newDecoder()
-            .onMalformedInput(CodingErrorAction.REPORT)
-            .onUnmappableCharacter(CodingErrorAction.REPORT)
-            .decode(in, out, true);
-    SourceText source = new SourceText(out.flip().toString());
-    if (result.isError()) {
-      throw new FormatException(
-          source.problem(
-              source.text.length(),
-              String.format("The byte 0x%02X is not UTF-8 here.", bytes[in.position()])));
-    }
-    int mark = source.text.indexOf('\uFEFF');
+    SourceText source =
+        new SourceText(Encoding.withoutBom(Encoding.decode(bytes, StandardCharsets.UTF_8)));
+    int mark = source.text.indexOf(Encoding.BOM);
     if (mark >= 0) {
       throw new FormatException(
-          source.problem(mark, "There is a byte-order mark (U+FEFF); save the text without it."));
+          source.problem(mark, "A byte order mark (U+FEFF) is only allowed at the start."));
     }
     return source;
   }
@@ -63,10 +42,6 @@ final class SourceText {
   static FormatException tooLong(int bytes) {
     return new FormatException(
         "The content has " + bytes + " bytes; " + FormatLimits.CONTENT_BYTES_MAX + " are allowed.");
-  }
-
-  private static boolean startsWith(byte[] bytes, int first, int second) {
-    return bytes.length >= 2 && bytes[0] == (byte) first && bytes[1] == (byte) second;
   }
 
   private static int[] lineStarts(String text) {
@@ -88,6 +63,14 @@ final class SourceText {
 
   String text() {
     return text;
+  }
+
+  boolean isBlank() {
+    return text.chars().allMatch(c -> c == ' ' || c == '\t' || c == '\n' || c == '\r');
+  }
+
+  int nextLineStart(int offset) {
+    return lineStart(lineOf(offset) + 1);
   }
 
   int lineOf(int offset) {

@@ -30,10 +30,9 @@ public final class Syntax {
     }
     SourceText source = SourceText.decode(content);
     switch (format) {
-      case YAML -> YamlReader.read(source);
       case HOCON -> HoconReader.check(source);
       case TEXT -> {}
-      default -> Document.parse(format, source);
+      default -> Document.parseAll(format, source);
     }
   }
 

@@ -53,7 +53,7 @@ final class YamlReader {
     this.events = new Parse(SETTINGS).parseString(source.text()).iterator();
   }
 
-  /** The documents of the stream; none if it has comments only. */
+  /** Returns the documents of the stream, except those with only comments or whitespace. */
   static List<Value> read(SourceText source) {
     YamlReader reader = new YamlReader(source);
     try {
@@ -96,7 +96,10 @@ final class YamlReader {
       switch (event.getEventId()) {
         case DocumentStart -> {
           anchors.clear();
-          documents.add(node(events.next(), 0).value());
+          Value root = node(events.next(), 0).value();
+          if (root.span().end() > root.span().start()) {
+            documents.add(root);
+          }
         }
         default -> {}
       }

@@ -1,13 +1,11 @@
 package dev.muster.format;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class FormatTest {
   @ParameterizedTest
@@ -27,18 +25,13 @@ class FormatTest {
     "image/svg+xml, XML",
     "application/hocon, HOCON",
     "text/plain, TEXT",
+    "text/plain; charset=ISO-8859-1, TEXT",
     "text/html; level=1, TEXT",
     "application/octet-stream, BINARY",
     "image/png; charset=latin1, BINARY"
   })
   void contentTypes(String contentType, Format expected) {
     assertEquals(expected, Format.ofContentType(contentType));
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"text/plain; charset=ISO-8859-1", "application/json;charset=utf-16"})
-  void otherCharsetsAreRefused(String contentType) {
-    assertThrows(FormatException.class, () -> Format.ofContentType(contentType));
   }
 
   @ParameterizedTest

@@ -54,7 +54,7 @@ class PropertiesReaderTest {
     Map<String, String> ours = new HashMap<>();
     try {
       PropertiesReader.entries(new SourceText(text))
-          .forEach((key, entry) -> ours.put(key, entry.value()));
+          .forEach(document -> document.forEach((key, entry) -> ours.put(key, entry.value())));
     } catch (FormatException e) {
       assertTrue(e.getMessage().contains("is there already"), e.getMessage());
       return;
