@@ -12,7 +12,7 @@
 
   <artifactId>muster-quarkus</artifactId>
   <name>Muster for Quarkus</name>
-  <description>Muster as a source of configuration and as a discovery and registrar of Stork, in Quarkus</description>
+  <description>Muster configuration, service registration and discovery for Quarkus applications</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -78,10 +78,20 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
-    <!-- The program brings these: every Quarkus has the first; those with Stork have the other. -->
+    <!-- Provided by the application. Each integration is active only if its library is present. -->
     <dependency>
-      <groupId>io.smallrye.config</groupId>
-      <artifactId>smallrye-config-core</artifactId>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-arc</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-vertx-http</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-smallrye-health</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -102,11 +112,6 @@
       <artifactId>muster-client</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-arc</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

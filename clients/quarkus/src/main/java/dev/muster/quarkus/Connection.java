@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.eclipse.microprofile.config.Config;
 
 /**
  * How to reach a namespace. Whoever asks for the same connection gets the same client: one is
@@ -82,6 +83,11 @@ public record Connection(
             setting.apply(TOKEN),
             setting.apply(CLIENT_NAME),
             labels(setting.apply(LABELS).orElse(""))));
+  }
+
+  /** Returns the application's connection, which the config source shares; empty without a URL. */
+  public static Optional<Connection> from(Config config) {
+    return of(key -> config.getOptionalValue(key, String.class).filter(value -> !value.isBlank()));
   }
 
   private static Map<String, String> labels(String text) {
