@@ -1,7 +1,7 @@
 package dev.muster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,12 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/** The tables in which pages tell users what is bounded, against what the code says. */
+/** Compares the documented limit tables with rows built from the constants in the code. */
 public final class LimitsPage {
   private LimitsPage() {}
 
   /**
-   * Fails unless the page has a table with this head, and just these rows.
+   * Fails unless the page has a table with this first column heading and exactly these rows.
    *
    * @param page the name of a file in {@code docs}
    */
@@ -26,10 +26,9 @@ public final class LimitsPage {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    int at = lines.indexOf("| " + head + " | bound |");
-    assertTrue(at >= 0, () -> page + " has no table with the head '" + head + "'");
     List<String> table =
-        lines.stream().skip(at + 2L).takeWhile(line -> line.startsWith("|")).toList();
+        lines.stream().dropWhile(line -> !line.startsWith("| " + head + " |")).skip(2).takeWhile(line -> line.startsWith("|")).toList();
+    assertFalse(table.isEmpty(), () -> page + " has no table headed '" + head + "'");
     assertEquals(String.join("\n", rows), String.join("\n", table));
   }
 

@@ -10,23 +10,23 @@ import org.junit.jupiter.api.Test;
 
 class AuditLimitsPageTest {
   @Test
-  void thePageTellsTheLimits() {
+  void documentsLimits() {
     LimitsPage.assertTells(
-        "data-model.md",
-        "of the [audit trail](audit.md), on each node",
+        "limits.md",
+        "Audit log, per node",
         List.of(
             row(
-                "text in a record, cut where it is longer",
+                "Text field (truncated)",
                 number(AuditLimits.TEXT_CHARS_MAX) + " characters"),
             row(
-                "records of what was refused or failed, from one address",
+                "Denied or failed requests recorded per address",
                 number(AuditLimits.UNDONE_PER_ADDRESS_MAX) + " a minute"),
-            row("the same from all addresses", number(AuditLimits.UNDONE_MAX) + " a minute"),
+            row("Denied or failed requests recorded in total", number(AuditLimits.UNDONE_MAX) + " a minute"),
             row(
-                "days that it is kept",
+                "Retention in days",
                 number(AuditLimits.KEPT_MIN.toDays())
                     + " to "
                     + number(AuditLimits.KEPT_MAX.toDays())),
-            row("records that one page looks at", mebibytes(AuditLimits.SEARCH_BYTES_MAX))));
+            row("Records scanned per page", mebibytes(AuditLimits.SEARCH_BYTES_MAX))));
   }
 }

@@ -7,51 +7,51 @@ import dev.muster.LimitsPage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The limits that {@code docs/data-model.md} tells its readers are the ones in {@link Limits}. */
+/** Checks {@code docs/limits.md} against the constants in the code. */
 class DataModelPageTest {
 
   private static List<String> rows() {
     return List.of(
-        row("path", bytes(Limits.PATH_BYTES_MAX) + " in UTF-8"),
-        row("depth of a path", number(Limits.PATH_DEPTH_MAX) + " segments"),
-        row("data of a node", bytes(Limits.NODE_DATA_BYTES_MAX)),
+        row("Path length", bytes(Limits.PATH_BYTES_MAX) + " in UTF-8"),
+        row("Path depth", number(Limits.PATH_DEPTH_MAX) + " segments"),
+        row("Node data", bytes(Limits.NODE_DATA_BYTES_MAX)),
         row(
-            "attributes of a node",
+            "Attributes per node",
             number(Limits.NODE_ATTRIBUTES_MAX) + ", " + bytes(Limits.NODE_ATTRIBUTES_BYTES_MAX)),
         row(
-            "time to live of a node",
+            "Node TTL",
             range(Limits.NODE_TTL_MILLIS_MIN, Limits.NODE_TTL_MILLIS_MAX)),
         row(
-            "a transaction",
+            "Transaction size",
             number(Limits.TRANSACTION_GUARDS_MAX)
                 + " guards, "
                 + number(Limits.TRANSACTION_CHANGES_MAX)
                 + " changes, "
                 + bytes(Limits.TRANSACTION_BYTES_MAX)),
         row(
-            "nodes deleted with their subtrees by one transaction",
+            "Nodes deleted recursively per transaction",
             number(Limits.SUBTREE_DELETE_NODES_MAX)),
         row(
-            "time to live of a session",
+            "Session TTL",
             range(Limits.SESSION_TTL_MILLIS_MIN, Limits.SESSION_TTL_MILLIS_MAX)),
-        row("description of a session's owner", bytes(Limits.SESSION_OWNER_BYTES_MAX)),
-        row("nodes owned by a session", number(Limits.SESSION_EPHEMERALS_MAX)),
-        row("sessions", number(Limits.SESSIONS_MAX)),
+        row("Session owner", bytes(Limits.SESSION_OWNER_BYTES_MAX)),
+        row("Ephemeral nodes per session", number(Limits.SESSION_EPHEMERALS_MAX)),
+        row("Sessions", number(Limits.SESSIONS_MAX)),
         row(
-            "data budget of the cluster",
+            "Cluster data budget",
             bytes(Limits.DATA_BUDGET_BYTES_DEFAULT)
                 + "; can be set from "
                 + bytes(Limits.DATA_BUDGET_BYTES_MIN)
                 + " to "
                 + bytes(Limits.DATA_BUDGET_BYTES_MAX)),
         row(
-            "what a node counts against the budget beside its content",
+            "Budget overhead per node",
             bytes(Limits.NODE_OVERHEAD_BYTES)));
   }
 
   @Test
-  void thePageTellsTheLimits() {
-    LimitsPage.assertTells("data-model.md", "limit", rows());
+  void documentsLimits() {
+    LimitsPage.assertTells("limits.md", "Tree", rows());
   }
 
   private static String bytes(long value) {

@@ -9,21 +9,21 @@ import dev.muster.selector.Selector;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The limits that {@code docs/data-model.md} tells of service discovery are those that it has. */
+/** Checks {@code docs/limits.md} against the constants in the code. */
 class DiscoveryLimitsPageTest {
   private static List<String> rows() {
     return List.of(
-        row("name of a service, id of an instance", characters(DiscoveryLimits.NAME_LENGTH_MAX)),
-        row("address", characters(DiscoveryLimits.ADDRESS_LENGTH_MAX)),
-        row("ports by name", number(DiscoveryLimits.PORTS_MAX)),
-        row("zone, region", characters(DiscoveryLimits.PLACE_LENGTH_MAX)),
-        row("version", bytes(DiscoveryLimits.VERSION_BYTES_MAX)),
-        row("weight", "0 to " + number(DiscoveryLimits.WEIGHT_MAX)),
+        row("Service name, instance id", characters(DiscoveryLimits.NAME_LENGTH_MAX)),
+        row("Address", characters(DiscoveryLimits.ADDRESS_LENGTH_MAX)),
+        row("Named ports", number(DiscoveryLimits.PORTS_MAX)),
+        row("Zone, region", characters(DiscoveryLimits.PLACE_LENGTH_MAX)),
+        row("Version", bytes(DiscoveryLimits.VERSION_BYTES_MAX)),
+        row("Weight", "0 to " + number(DiscoveryLimits.WEIGHT_MAX)),
         row(
-            "tags",
+            "Tags",
             number(DiscoveryLimits.TAGS_MAX) + " of " + bytes(DiscoveryLimits.TAG_BYTES_MAX)),
         row(
-            "metadata",
+            "Metadata",
             number(DiscoveryLimits.METADATA_MAX)
                 + " entries, "
                 + bytes(DiscoveryLimits.METADATA_BYTES_MAX)
@@ -32,23 +32,23 @@ class DiscoveryLimitsPageTest {
                 + ", a value "
                 + bytes(DiscoveryLimits.METADATA_VALUE_BYTES_MAX)),
         row(
-            "ttl",
+            "TTL",
             seconds(DiscoveryLimits.TTL_MILLIS_MIN)
                 + " to "
                 + seconds(DiscoveryLimits.TTL_MILLIS_MAX)
                 + " s"),
-        row("grace", "0 to " + seconds(DiscoveryLimits.GRACE_MILLIS_MAX) + " s"),
+        row("Grace period", "0 to " + seconds(DiscoveryLimits.GRACE_MILLIS_MAX) + " s"),
         row(
-            "output of a heartbeat or a check, cut where it is longer",
+            "Heartbeat or check output (truncated)",
             bytes(DiscoveryLimits.OUTPUT_BYTES_MAX)),
         row(
-            "history of an instance's health",
+            "Health history per instance",
             number(DiscoveryLimits.HISTORY_MAX)
                 + " changes, with reasons of "
                 + bytes(DiscoveryLimits.REASON_BYTES_MAX)),
-        row("reason that lists tell of an instance", bytes(DiscoveryLimits.REASON_BYTES_MAX)),
+        row("Reason in instance lists", bytes(DiscoveryLimits.REASON_BYTES_MAX)),
         row(
-            "flapping",
+            "Flap damping",
             number(FlapDamping.CHANGES_MIN)
                 + " changes within "
                 + seconds(FlapDamping.WINDOW_MILLIS)
@@ -57,49 +57,49 @@ class DiscoveryLimitsPageTest {
                 + " to "
                 + seconds(FlapDamping.HOLD_MILLIS_MAX)
                 + " s"),
-        row("owner of a service", bytes(DiscoveryLimits.OWNER_BYTES_MAX)),
-        row("description of a service", bytes(DiscoveryLimits.DESCRIPTION_BYTES_MAX)),
-        row("weights set for a service", number(DiscoveryLimits.WEIGHT_RULES_MAX) + " selectors"),
+        row("Service owner", bytes(DiscoveryLimits.OWNER_BYTES_MAX)),
+        row("Service description", bytes(DiscoveryLimits.DESCRIPTION_BYTES_MAX)),
+        row("Weight rules per service", number(DiscoveryLimits.WEIGHT_RULES_MAX) + " selectors"),
         row(
-            "protection of a service",
+            "Service protection",
             seconds(DiscoveryLimits.PROTECTION_MILLIS_MIN)
                 + " to "
                 + seconds(DiscoveryLimits.PROTECTION_MILLIS_MAX)
-                + " s; from "
+                + " s; needs "
                 + number(DiscoveryLimits.PROTECTED_INSTANCES_MIN)
-                + " instances on"),
+                + " instances"),
         row(
-            "protection of a zone",
+            "Zone protection",
             "more than "
                 + number(Math.round(100 * DiscoveryLimits.ZONE_THRESHOLD))
-                + " % lost, from "
+                + "% lost; needs "
                 + number(DiscoveryLimits.ZONE_INSTANCES_MIN)
                 + " instances of "
                 + number(DiscoveryLimits.ZONE_SERVICES_MIN)
-                + " services on; "
+                + " services; "
                 + seconds(DiscoveryLimits.ZONE_PROTECTION_MILLIS)
                 + " s at most"),
         row(
-            "selector",
+            "Selector",
             characters(Selector.LENGTH_MAX)
                 + ", "
                 + number(Selector.DEMANDS_MAX)
-                + " demands, "
+                + " terms, "
                 + number(Selector.VALUES_MAX)
-                + " values of each"),
-        row("instances of a request for many", number(DiscoveryLimits.BULK_MAX)),
-        row("services of a namespace", number(DiscoveryLimits.SERVICES_MAX)),
+                + " values per term"),
+        row("Instances per bulk request", number(DiscoveryLimits.BULK_MAX)),
+        row("Services per namespace", number(DiscoveryLimits.SERVICES_MAX)),
         row(
-            "instances of a namespace",
+            "Instances per namespace",
             number(Namespaces.INSTANCES_MAX_DEFAULT)
-                + ", or as it says, up to "
+                + ", configurable up to "
                 + number(Namespaces.INSTANCES_MAX_MAX)),
-        row("reason for a host's maintenance", bytes(DiscoveryLimits.MAINTENANCE_BYTES_MAX)));
+        row("Host maintenance reason", bytes(DiscoveryLimits.MAINTENANCE_BYTES_MAX)));
   }
 
   @Test
-  void thePageTellsTheLimits() {
-    LimitsPage.assertTells("data-model.md", "of [services](service-discovery.md)", rows());
+  void documentsLimits() {
+    LimitsPage.assertTells("limits.md", "Services", rows());
   }
 
   private static String characters(long value) {

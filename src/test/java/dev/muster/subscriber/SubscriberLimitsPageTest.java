@@ -7,36 +7,35 @@ import dev.muster.LimitsPage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The limits that {@code docs/data-model.md} tells of subscribers are those that they have. */
+/** Checks {@code docs/limits.md} against the constants in the code. */
 class SubscriberLimitsPageTest {
   private static List<String> rows() {
     return List.of(
-        row("name of a client", number(SubscriberLimits.CLIENT_LENGTH_MAX) + " characters"),
+        row("Client name", number(SubscriberLimits.CLIENT_LENGTH_MAX) + " characters"),
         row(
-            "`User-Agent`, and query, that tell subscribers apart; of a longer one, its beginning"
-                + " and a hash",
+            "`User-Agent` or query identifying a subscriber (then truncated and hashed)",
             number(SubscriberLimits.TEXT_LENGTH_MAX) + " characters"),
-        row("subscribers of a service", number(SubscriberLimits.PER_PATH_MAX)),
-        row("subscribers in all", number(SubscriberLimits.IN_ALL_MAX)),
+        row("Subscribers per service", number(SubscriberLimits.PER_PATH_MAX)),
+        row("Subscribers in total", number(SubscriberLimits.IN_ALL_MAX)),
         row(
-            "seconds that one who does not come back is remembered",
+            "Seconds a disconnected subscriber is retained",
             number(SubscriberLimits.REMEMBERED_MILLIS / 1_000)),
-        row("drains that are waited for at once", number(SubscriberLimits.PROOFS_AT_ONCE_MAX)),
-        row("unconfirmed subscribers that are told", number(SubscriberLimits.OPEN_TOLD_MAX)),
-        row("requests that follow configuration", number(SubscriberLimits.LISTENERS_MAX)),
+        row("Concurrent drain waits", number(SubscriberLimits.PROOFS_AT_ONCE_MAX)),
+        row("Unconfirmed subscribers listed", number(SubscriberLimits.OPEN_TOLD_MAX)),
+        row("Tracked configuration watches", number(SubscriberLimits.LISTENERS_MAX)),
         row(
-            "items of those that were answered, as far as they are shared with no others",
+            "Items tracked between polls (shared lists count once)",
             number(SubscriberLimits.AWAY_ITEMS_MAX)),
         row(
-            "what is told of all that a client follows",
+            "Watches listed per client",
             number(SubscriberLimits.OF_CLIENT_TOLD_MAX)));
   }
 
   @Test
-  void thePageTellsTheLimits() {
+  void documentsLimits() {
     LimitsPage.assertTells(
-        "data-model.md",
-        "of [subscribers](service-discovery.md#leaving-well), on each node",
+        "limits.md",
+        "Subscribers, per node",
         rows());
   }
 }

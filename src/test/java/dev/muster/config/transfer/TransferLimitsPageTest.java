@@ -6,22 +6,22 @@ import dev.muster.LimitsPage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The limits that {@code docs/data-model.md} tells its readers are the ones in the code. */
+/** Checks {@code docs/limits.md} against the constants in the code. */
 class TransferLimitsPageTest {
   private static List<String> rows() {
     return List.of(
-        row("archive", "%,d MiB", TransferLimits.ARCHIVE_BYTES_MAX >> 20),
-        row("its contents, unpacked", "%,d MiB", TransferLimits.CONTENTS_BYTES_MAX >> 20),
-        row("its files", "%,d", TransferLimits.FILES_MAX),
+        row("Archive size", "%,d MiB", TransferLimits.ARCHIVE_BYTES_MAX >> 20),
+        row("Uncompressed size", "%,d MiB", TransferLimits.CONTENTS_BYTES_MAX >> 20),
+        row("Files per archive", "%,d", TransferLimits.FILES_MAX),
         row(
-            "`muster.json`, or Nacos' metadata",
+            "`muster.json` or Nacos metadata",
             "%,d MiB",
             TransferLimits.MANIFEST_BYTES_MAX >> 20),
-        row("names, values and brackets of one JSON text", "%,d", TransferLimits.JSON_TOKENS_MAX));
+        row("Tokens per JSON document", "%,d", TransferLimits.JSON_TOKENS_MAX));
   }
 
   @Test
-  void thePageTellsTheLimits() {
-    LimitsPage.assertTells("data-model.md", "of an [import or export](import-export.md)", rows());
+  void documentsLimits() {
+    LimitsPage.assertTells("limits.md", "Import or export", rows());
   }
 }

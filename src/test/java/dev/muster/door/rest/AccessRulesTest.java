@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * something else than before, has to be looked at there.
  */
 class AccessRulesTest {
-  private static final String HEAD = "| request | needs |";
+  private static final String HEAD = "| Endpoint | Requires |";
 
   @Test
   void thePageTellsWhatEveryRequestNeeds() throws IOException {

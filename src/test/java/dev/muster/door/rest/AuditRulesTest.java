@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class AuditRulesTest {
   @ParameterizedTest
-  @CsvSource({"request | recorded as,false", "request | recorded if it is refused,true"})
+  @CsvSource({"Endpoint | Action,false", "Endpoint | Action if denied,true"})
   void thePageTellsWhatIsRecorded(String head, boolean ordinary) throws IOException {
     List<String> page = Files.readAllLines(java.nio.file.Path.of("docs", "audit.md"));
     List<String> table =

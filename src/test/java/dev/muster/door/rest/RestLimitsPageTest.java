@@ -11,38 +11,38 @@ import dev.muster.config.Watchlist;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The limits that {@code docs/data-model.md} tells of the REST API are those that it has. */
+/** Checks {@code docs/limits.md} against the constants in the code. */
 class RestLimitsPageTest {
   private static List<String> rows() {
     return List.of(
-        row("items of a batch poll", number(Watchlist.ITEMS_MAX)),
-        row("body of a batch poll", mebibytes(RestLimits.POLL_BODY_BYTES_MAX)),
-        row("body of a request for many instances", mebibytes(RestLimits.BULK_BODY_BYTES_MAX)),
+        row("Items per batch poll", number(Watchlist.ITEMS_MAX)),
+        row("Batch poll body", mebibytes(RestLimits.POLL_BODY_BYTES_MAX)),
+        row("Bulk instance request body", mebibytes(RestLimits.BULK_BODY_BYTES_MAX)),
         row(
-            "contents in one answer (batch poll, listing with contents)",
+            "Content per batch poll or list response",
             mebibytes(RestLimits.CONTENTS_BYTES_MAX) + ", or one item"),
-        row("contents that one page of a search looks at", mebibytes(RestLimits.SEARCH_BYTES_MAX)),
-        row("text that is searched for", number(RestLimits.SEARCH_CHARS_MAX) + " characters"),
-        row("searches for keys at once, of a node", number(RestLimits.KEY_SEARCHES_AT_ONCE_MAX)),
+        row("Content scanned per search page", mebibytes(RestLimits.SEARCH_BYTES_MAX)),
+        row("Search text", number(RestLimits.SEARCH_CHARS_MAX) + " characters"),
+        row("Concurrent key searches per node", number(RestLimits.KEY_SEARCHES_AT_ONCE_MAX)),
         row(
-            "instances that one list of targets for Prometheus looks at",
+            "Instances scanned per Prometheus response",
             number(RestLimits.PROMETHEUS_INSTANCES_MAX)),
-        row("a list of targets for Prometheus", mebibytes(RestLimits.PROMETHEUS_BYTES_MAX)),
+        row("Prometheus response size", mebibytes(RestLimits.PROMETHEUS_BYTES_MAX)),
         rates("identity", Rate.IDENTITY_READS, Rate.IDENTITY_WRITES),
         rates("namespace", Rate.NAMESPACE_READS, Rate.NAMESPACE_WRITES),
-        row("sent at once by who was quiet", "as much as for %d s", AccessLimits.BURST_SECONDS));
+        row("Rate limit burst", "the allowance for %d s", AccessLimits.BURST_SECONDS));
   }
 
   private static String rates(String of, Rate reads, Rate writes) {
     return row(
-        "requests a second to one node, of one " + of,
+        "Requests per second per node and " + of,
         "%,d reads, %,d writes; [can be set](configuration.md#limits)",
         reads.perSecondDefault(),
         writes.perSecondDefault());
   }
 
   @Test
-  void thePageTellsTheLimits() {
-    LimitsPage.assertTells("data-model.md", "limit of the API", rows());
+  void documentsLimits() {
+    LimitsPage.assertTells("limits.md", "REST API", rows());
   }
 }
