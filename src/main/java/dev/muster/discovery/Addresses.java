@@ -12,11 +12,12 @@ final class Addresses {
       Pattern.compile(
           "(0|[1-9][0-9]{0,2})\\.(0|[1-9][0-9]{0,2})\\.(0|[1-9][0-9]{0,2})\\.(0|[1-9][0-9]{0,2})");
   private static final Pattern IPV6_CHARACTERS = Pattern.compile("[0-9A-Fa-f:][0-9A-Fa-f:.]+");
-  // RFC 1123, section 2.1; a last label of digits only would be mistaken for an IPv4 address.
+  // RFC 1123, section 2.1, plus the underscores that Docker Compose puts in container names.
+  // A last label of digits only would be mistaken for an IPv4 address.
   private static final Pattern HOST_NAME =
       Pattern.compile(
-          "([A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?\\.)*"
-              + "(?![0-9]+$)[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?");
+          "([A-Za-z0-9]([A-Za-z0-9_-]{0,61}[A-Za-z0-9])?\\.)*"
+              + "(?![0-9]+$)[A-Za-z0-9]([A-Za-z0-9_-]{0,61}[A-Za-z0-9])?");
   private static final int OCTET_MAX = 255;
 
   private Addresses() {}
@@ -58,7 +59,8 @@ final class Addresses {
       valid = Integer.parseInt(octets.group(i)) <= OCTET_MAX;
     }
     if (!valid) {
-      throw invalid("is no IPv4 address: four numbers from 0 to 255 without leading zeros");
+      throw invalid(
+          "is not an IPv4 address: expected four numbers from 0 to 255 without leading zeros");
     }
     if (address.equals("0.0.0.0")) {
       throw unspecified(address);
@@ -85,20 +87,18 @@ final class Addresses {
   private static String checkHostName(String address) {
     if (!HOST_NAME.matcher(address).matches()) {
       throw invalid(
-          "is neither an IP address nor a host name: labels of 1 to 63 letters, digits and inner"
-              + " hyphens, joined by dots; the port is a field of its own");
+          "must be an IP address or a host name without a port. A label has 1 to 63 "
+              + "letters, digits, inner hyphens or inner underscores");
     }
     return address;
   }
 
   private static InvalidInstanceException noIpv6() {
-    return invalid(
-        "is no IPv6 address, such as 2001:db8::7: no brackets, no zone; the port is a field of its"
-            + " own");
+    return invalid("is not an IPv6 address such as 2001:db8::7. Omit brackets, zone and port");
   }
 
   private static InvalidInstanceException unspecified(String address) {
-    return invalid(address + " is where a server listens, not where it can be reached");
+    return invalid(address + " is a wildcard address; use one that clients can reach");
   }
 
   private static InvalidInstanceException invalid(String message) {

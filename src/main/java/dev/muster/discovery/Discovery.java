@@ -282,7 +282,7 @@ public final class Discovery {
           registration
               .initialIn(before, now)
               // It is likely to be another process, which has said nothing of itself yet.
-              .with(InstanceStatus.HEARTBEAT, Health.PASSING, "registered as something else", now)
+              .with(InstanceStatus.HEARTBEAT, Health.PASSING, "registration changed", now)
               .withMaintenance(Hosts.maintenance(state, address));
       guards.add(Hosts.asSeen(state, address));
       guards.add(new Guard.AttributesVersion(key.path(), node.stat().attributesVersion()));
@@ -371,8 +371,7 @@ public final class Discovery {
     if (!Lifetime.isOwn(node)) {
       return CompletableFuture.failedFuture(
           DiscoveryException.noLease(
-              key,
-              "keep session " + SessionId.format(session.id()) + " alive, which it is bound to"));
+              key, "keep session " + SessionId.format(session.id()) + " alive instead"));
     }
     return CompletableFuture.completedFuture(session)
         .thenApply(

@@ -65,7 +65,7 @@ public final class DiscoveryException extends RuntimeException {
   static DiscoveryException unknownService(String namespace, String service) {
     return new DiscoveryException(
         Reason.UNKNOWN_SERVICE,
-        "nothing is set for service '" + service + "' of namespace '" + namespace + "'",
+        "no settings exist for service '" + service + "' of namespace '" + namespace + "'",
         -1);
   }
 
@@ -76,13 +76,13 @@ public final class DiscoveryException extends RuntimeException {
             + key.id()
             + "' of service '"
             + key.service()
-            + "' is not registered, or its lease has run out: register (again)",
+            + "' is not registered or its lease has expired; register it again",
         -1);
   }
 
   static DiscoveryException unknownHost(String address) {
     return new DiscoveryException(
-        Reason.UNKNOWN_HOST, "there is no maintenance of host '" + address + "'", -1);
+        Reason.UNKNOWN_HOST, "no maintenance is in progress for host '" + address + "'", -1);
   }
 
   static DiscoveryException tooManyInstances(String namespace, long actual, long max) {
@@ -92,7 +92,7 @@ public final class DiscoveryException extends RuntimeException {
             + namespace
             + "' has "
             + actual
-            + " instances, and may have "
+            + " instances and its quota is "
             + max
             + ": deregister some, or raise its 'instancesMax'",
         actual,
@@ -115,11 +115,11 @@ public final class DiscoveryException extends RuntimeException {
     return new DiscoveryException(
         Reason.REVISION_CONFLICT,
         demanded == 0
-            ? what + " is there already, last modified by revision " + actual
+            ? what + " already exists, last modified at revision " + actual
             : what
                 + (actual == 0
-                    ? " is not there; demanded was revision " + demanded
-                    : " was last modified by revision " + actual + ", not " + demanded),
+                    ? " does not exist; expected revision " + demanded
+                    : " was last modified at revision " + actual + ", not " + demanded),
         actual);
   }
 
@@ -128,9 +128,9 @@ public final class DiscoveryException extends RuntimeException {
         Reason.CONTENTION,
         "instance '"
             + key.id()
-            + "' was changed by others "
+            + "' was modified concurrently "
             + DiscoveryLimits.ATTEMPTS_MAX
-            + " times meanwhile: do several processes register under this id?",
+            + " times. Check whether several processes use this id",
         -1);
   }
 
@@ -139,9 +139,9 @@ public final class DiscoveryException extends RuntimeException {
         Reason.CONTENTION,
         "service '"
             + service
-            + "' was changed by others "
+            + "' was modified concurrently "
             + DiscoveryLimits.ATTEMPTS_MAX
-            + " times meanwhile",
+            + " times. Retry the request",
         -1);
   }
 }

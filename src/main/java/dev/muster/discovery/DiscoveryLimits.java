@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /** Every limit of an instance, in one place. An instance at all limits is far below a node's. */
 public final class DiscoveryLimits {
-  public static final int NAME_LENGTH_MAX = 128;
+  public static final int NAME_LENGTH_MAX = 255;
   public static final int ADDRESS_LENGTH_MAX = 253;
   public static final int PORT_MIN = 1;
   public static final int PORT_MAX = 65_535;
@@ -74,10 +74,14 @@ public final class DiscoveryLimits {
    */
   public static final int ATTEMPTS_MAX = 8;
 
-  /** What the name of a service and the id of an instance look like, whole. */
-  public static final String NAME_PATTERN = "^[A-Za-z0-9][A-Za-z0-9._-]{0,127}$";
+  /**
+   * Service names and instance ids, including those that Eureka, Dubbo and Nacos generate. None of
+   * the characters needs escaping in JSON.
+   */
+  public static final String NAME_PATTERN = "^[A-Za-z0-9][A-Za-z0-9._:@#$-]{0,254}$";
 
   private static final Pattern NAME = Pattern.compile(NAME_PATTERN);
+  private static final Pattern NAMESPACE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
 
   private DiscoveryLimits() {}
 
@@ -100,9 +104,19 @@ public final class DiscoveryLimits {
     if (!NAME.matcher(name).matches()) {
       throw new InvalidInstanceException(
           field,
-          "a name has 1 to "
+          "must be 1 to "
               + NAME_LENGTH_MAX
-              + " of the characters A-Z a-z 0-9 . _ - and starts with a letter or a digit");
+              + " characters from A-Z a-z 0-9 . _ - : @ # $ and start with a letter or digit");
+    }
+    return name;
+  }
+
+  /** Checks the syntax of a namespace name, which allows less punctuation than a service name. */
+  static String checkNamespace(String name) {
+    if (!NAMESPACE.matcher(name).matches()) {
+      throw new InvalidInstanceException(
+          "namespace",
+          "must be 1 to 128 characters from A-Z a-z 0-9 . _ - and start with a letter or digit");
     }
     return name;
   }

@@ -98,7 +98,7 @@ public record Instance(
     Set<String> names = new HashSet<>();
     for (Port port : ports) {
       if (!names.add(port.name())) {
-        throw new InvalidInstanceException("ports", "'" + port.name() + "' is there twice");
+        throw new InvalidInstanceException("ports", "'" + port.name() + "' appears twice");
       }
     }
     return List.copyOf(ports);
@@ -113,8 +113,8 @@ public record Instance(
           field,
           "a "
               + field
-              + " has 1 to 63 of the characters A-Z a-z 0-9 _ - and starts and ends with a letter"
-              + " or a digit");
+              + " must be 1 to 63 characters from A-Z a-z 0-9 _ - and start and end with a "
+              + "letter or digit");
     }
     return place;
   }

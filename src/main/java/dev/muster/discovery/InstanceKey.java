@@ -24,7 +24,7 @@ public record InstanceKey(String namespace, String service, String id) {
    * @throws InvalidInstanceException if a name is none
    */
   public InstanceKey {
-    DiscoveryLimits.checkName("namespace", namespace);
+    DiscoveryLimits.checkNamespace(namespace);
     DiscoveryLimits.checkName("service", service);
     DiscoveryLimits.checkName("id", id);
   }
@@ -36,12 +36,12 @@ public record InstanceKey(String namespace, String service, String id) {
 
   /** Where a namespace's services are; there as long as the namespace is. */
   public static Path namespacePath(String namespace) {
-    return child(SERVICES, "namespace", namespace);
+    return SERVICES.child(DiscoveryLimits.checkNamespace(namespace));
   }
 
   /** Where a service's instances are. */
   public static Path servicePath(String namespace, String service) {
-    return child(namespacePath(namespace), "service", service);
+    return namespacePath(namespace).child(DiscoveryLimits.checkName("service", service));
   }
 
   /**
@@ -83,9 +83,5 @@ public record InstanceKey(String namespace, String service, String id) {
 
   public Path path() {
     return servicePath().child(id);
-  }
-
-  private static Path child(Path parent, String field, String name) {
-    return parent.child(DiscoveryLimits.checkName(field, name));
   }
 }

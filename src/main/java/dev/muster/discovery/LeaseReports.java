@@ -39,7 +39,7 @@ public final class LeaseReports {
         case "pass" -> Health.PASSING;
         case "warn" -> Health.WARNING;
         case "fail" -> Health.CRITICAL;
-        default -> throw new InvalidInstanceException("status", "is 'pass', 'warn' or 'fail'");
+        default -> throw new InvalidInstanceException("status", "must be 'pass', 'warn' or 'fail'");
       };
     }
   }

@@ -42,7 +42,7 @@ final class LeaseVerdicts {
   /** What the lease of an instance says that has lapsed, before how long that is. */
   static final String LAPSED = "not heard of for ";
 
-  static final String HEARD_AGAIN = "heard of again";
+  static final String HEARD_AGAIN = "heartbeats resumed";
 
   private final Ledger ledger;
   private final Verdicts verdicts;

@@ -202,8 +202,8 @@ final class MassFailureGuard {
       return null;
     }
     LOG.warnf(
-        "%s is protected: %d of its %d serving instances fell silent at once, more than %s of"
-            + " them; the last known good ones are served on",
+        "%s is protected: %d of %d serving instances missed their heartbeats "
+            + "(threshold %s). Serving the last known healthy instances",
         domain, lost, of, terms.threshold());
     long now = clockMillis.getAsLong();
     return new Protection(now, lost, of, terms.threshold(), now + terms.millisMax());
@@ -275,16 +275,16 @@ final class MassFailureGuard {
       FailureDomain.@Nullable Tally tally,
       long nowMillis) {
     if (losses.wasEnded(stands)) {
-      return "somebody ended it";
+      return "ended by an operator";
     }
     if (losses.hasLastedTooLong(nowMillis)) {
-      return "it has lasted for as long as it may";
+      return "the maximum duration has elapsed";
     }
     if (tally == null) {
       return null;
     }
     boolean isCalm = tally.kept() <= protection.threshold() * tally.serving();
-    return losses.isCalm(isCalm, nowMillis) ? "enough instances are heard of again" : null;
+    return losses.isCalm(isCalm, nowMillis) ? "enough instances resumed their heartbeats" : null;
   }
 
   /** Writes what the tree does not show of a protection, or not any more. */

@@ -32,7 +32,8 @@ public record Port(String name, int number, @Nullable String protocol) {
           "ports",
           "'"
               + name
-              + "' names no port: 1 to 15 of a-z, 0-9 and inner hyphens, at least one letter");
+              + "' is not a valid port name: use 1 to 15 of a-z, 0-9 and inner hyphens, with "
+              + "at least one letter");
     }
     Limits.between("instance.port", number, DiscoveryLimits.PORT_MIN, DiscoveryLimits.PORT_MAX, "");
     if (protocol != null && !PROTOCOL.matcher(protocol).matches()) {
@@ -40,8 +41,8 @@ public record Port(String name, int number, @Nullable String protocol) {
           "ports",
           "'"
               + protocol
-              + "' is no protocol: such as http, grpc or tcp; 1 to 32 of a-z 0-9 + . - that start"
-              + " with a letter");
+              + "' is not a valid protocol such as http, grpc or tcp: use 1 to 32 of a-z 0-9 "
+              + "+ . - starting with a letter");
     }
   }
 }

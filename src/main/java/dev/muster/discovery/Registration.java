@@ -19,7 +19,7 @@ public record Registration(Instance instance, List<CheckSpec> checks, Presence p
     for (String tag : instance.tags()) {
       if (tag.indexOf(',') >= 0) {
         throw new InvalidInstanceException(
-            "tags", "has '" + tag + "': a tag has no comma, for lists are asked for with tag=a,b");
+            "tags", "'" + tag + "' contains a comma, which separates tags in queries");
       }
     }
     checks =

@@ -71,7 +71,7 @@ public record ServiceSettings(
     metadata = Texts.checkMetadata(metadata);
     if (!(protectionThreshold > 0 && protectionThreshold <= 1)) {
       throw new InvalidInstanceException(
-          "protectionThreshold", "is a share above 0 and up to 1; 1 switches protection off");
+          "protectionThreshold", "must be greater than 0 and at most 1; 1 disables protection");
     }
     Limits.between(
         "service.protection",

@@ -167,7 +167,7 @@ public final class Services {
               Node now = fresh.tree().find(path);
               if (demanded != null && isOther(now, demanded)) {
                 throw DiscoveryException.conflict(
-                    "what is set for service '" + service + "'", demanded, revision(now));
+                    "the configuration of service '" + service + "'", demanded, revision(now));
               }
               return null;
             });

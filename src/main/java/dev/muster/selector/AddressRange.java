@@ -27,19 +27,19 @@ public record AddressRange(InetAddress network, int prefixLength) {
       int bits = network.getAddress().length * 8;
       if (address.indexOf(':') >= 0 && bits == 32) {
         throw new IllegalArgumentException(
-            "'" + text + "' is an IPv4 range in IPv6's clothes: write it as IPv4");
+            "'" + text + "' is an IPv4-mapped range: write it as IPv4");
       }
       int prefixLength = slash < 0 ? bits : Integer.parseInt(text.substring(slash + 1));
       if (prefixLength < 0 || prefixLength > bits) {
         throw new IllegalArgumentException(
-            "'" + text + "': a prefix of these addresses has 0 to " + bits + " bits");
+            "'" + text + "': the prefix length must be 0 to " + bits + " bits");
       }
       AddressRange range = new AddressRange(network, prefixLength);
       if (!range.masked().equals(network)) {
         throw new IllegalArgumentException(
             "'"
                 + text
-                + "' has bits behind its prefix; did you mean "
+                + "' has host bits set; did you mean "
                 + range.masked().getHostAddress()
                 + "/"
                 + prefixLength
@@ -48,8 +48,7 @@ public record AddressRange(InetAddress network, int prefixLength) {
       return range;
     } catch (NumberFormatException | UnknownHostException malformed) {
       throw new IllegalArgumentException(
-          "'" + text + "' is no range of addresses, such as 10.0.0.0/8 or 2001:db8::/32",
-          malformed);
+          "'" + text + "' is not a CIDR range such as 10.0.0.0/8 or 2001:db8::/32", malformed);
     }
   }
 

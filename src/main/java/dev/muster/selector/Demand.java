@@ -53,7 +53,7 @@ sealed interface Demand {
 
   /**
    * {@code name > 5}, {@code name >= 1.10.2} and so on: never met by what is neither a decimal
-   * number nor a version.
+   * number nor a version. The label {@code version} is always compared as a version.
    *
    * @param sign what is between the two
    */
@@ -65,7 +65,8 @@ sealed interface Demand {
       if (amount == null) {
         return false;
       }
-      int order = amount.compareTo(bound);
+      int order =
+          label.equals("version") ? amount.compareAsVersion(bound) : amount.compareTo(bound);
       return (order == 0 && sign.length() > 1) || (sign.charAt(0) == '>' ? order > 0 : order < 0);
     }
 

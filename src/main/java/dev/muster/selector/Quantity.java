@@ -31,6 +31,11 @@ record Quantity(String text) implements Comparable<Quantity> {
     if (isNumber() && other.isNumber()) {
       return new BigDecimal(text).compareTo(new BigDecimal(other.text));
     }
+    return compareAsVersion(other);
+  }
+
+  /** Compares part by part even if both have a single dot, so that {@code 1.9 < 1.10}. */
+  int compareAsVersion(Quantity other) {
     if (text.startsWith("-") != other.text.startsWith("-")) {
       return text.startsWith("-") ? -1 : 1; // no version has a sign
     }

@@ -36,7 +36,7 @@ final class SelectorParser {
               + text.length()
               + " characters; at most "
               + Selector.LENGTH_MAX
-              + " are read");
+              + " are allowed");
     }
     List<Demand> demands = new ArrayList<>();
     if (atEnd()) {
@@ -44,14 +44,16 @@ final class SelectorParser {
     }
     do {
       if (demands.size() == Selector.DEMANDS_MAX) {
-        throw new SelectorException(
-            at, "more than " + Selector.DEMANDS_MAX + " demands: say less at once");
+        throw new SelectorException(at, "more than " + Selector.DEMANDS_MAX + " requirements");
       }
       demands.add(demand());
     } while (take(",") || takeWord("and"));
     if (!atEnd()) {
       throw new SelectorException(
-          at, "'" + text.charAt(at) + "' is not expected here; demands are joined by ',' or 'and'");
+          at,
+          "'"
+              + text.charAt(at)
+              + "' is not expected here; requirements are joined by ',' or 'and'");
     }
     return new Selector(demands);
   }
@@ -99,7 +101,7 @@ final class SelectorParser {
       values.add(text("a value"));
     } while (take(","));
     if (!take(")")) {
-      throw new SelectorException(at, "the values end with ')'");
+      throw new SelectorException(at, "expected ')' after the values");
     }
     return values;
   }
@@ -110,7 +112,7 @@ final class SelectorParser {
     Quantity quantity = Quantity.of(text("a number"));
     if (quantity == null) {
       throw new SelectorException(
-          start, "a decimal number is expected here, such as 5 or -0.5, or a version as 1.10.2");
+          start, "expected a decimal number such as -0.5 or a version such as 1.10.2");
     }
     return quantity;
   }
@@ -126,7 +128,7 @@ final class SelectorParser {
     }
     if (at == start) {
       throw new SelectorException(
-          at, what + " is expected here; what is no plain word is written in quotes");
+          at, what + " is expected here; quote text that contains special characters");
     }
     return text.substring(start, at);
   }

@@ -36,6 +36,7 @@ class InstanceTest {
         "2001:0db8:0000:0000:0000:ff00:0042:8329",
         "::ffff:10.0.0.1",
         "localhost",
+        "my_app_1",
         "cart-1.shop.svc.cluster.local",
         "3com.example",
         "xn--bcher-kva.example"
@@ -62,7 +63,7 @@ class InstanceTest {
         "fe80::1%eth0",
         "2001:db8:",
         "12345::",
-        "host_name",
+        "host name",
         "-host",
         "host-",
         "host..name",
@@ -131,12 +132,12 @@ class InstanceTest {
     assertEquals("namespace", field(() -> new InstanceKey(name, "s", "i")));
     assertEquals("service", field(() -> new InstanceKey("n", name, "i")));
     assertEquals("id", field(() -> new InstanceKey("n", "s", name)));
-    assertEquals("id", field(() -> new InstanceKey("n", "s", "x".repeat(129))));
+    assertEquals("id", field(() -> new InstanceKey("n", "s", "x".repeat(256))));
   }
 
   @Test
   void takesTheLongestNames() {
-    InstanceKey key = new InstanceKey("n".repeat(128), "s".repeat(128), "i".repeat(128));
+    InstanceKey key = new InstanceKey("n".repeat(128), "s".repeat(255), "i".repeat(255));
     assertTrue(Lifetime.owner(key).length() <= 256);
     assertEquals(4, key.path().depth());
   }

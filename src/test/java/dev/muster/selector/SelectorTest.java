@@ -133,4 +133,16 @@ class SelectorTest {
     }
     return values.toString();
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "version, 1.2, false",
+    "version, 1.9, true",
+    "version, 1.10, true",
+    "load, 1.10, false"
+  })
+  void comparesOnlyTheVersionLabelPartByPart(String label, String value, boolean matches) {
+    assertEquals(
+        matches, Selector.parse(label + " >= 1.9").matches(Labels.of(Map.of(label, value))));
+  }
 }

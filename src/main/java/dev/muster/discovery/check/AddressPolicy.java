@@ -130,7 +130,7 @@ public final class AddressPolicy {
   /** Why a probe of the address is not made; for people. */
   public static String refusal(InetAddress address) {
     return isNever(address)
-        ? address.getHostAddress() + " is never checked, whatever " + SETTING + " says"
+        ? address.getHostAddress() + " is never checked, even if " + SETTING + " includes it"
         : address.getHostAddress() + " is not allowed by " + SETTING;
   }
 
@@ -147,7 +147,7 @@ public final class AddressPolicy {
     if (isNone()) {
       throw new InvalidInstanceException(
           "checks",
-          "active checks are off: the operator has allowed no addresses for them, see "
+          "active checks are off. To enable them, list the allowed addresses in "
               + SETTING
               + " ("
               + VARIABLE
@@ -161,7 +161,7 @@ public final class AddressPolicy {
               "checks", refusal(literal) + " (" + VARIABLE + "), so it cannot be checked");
         }
       } catch (UnknownHostException malformed) {
-        throw new InvalidInstanceException("address", "is no IP address");
+        throw new InvalidInstanceException("address", "is not an IP address");
       }
     }
   }
@@ -178,7 +178,7 @@ public final class AddressPolicy {
       throw new AddressRefusedException(
           "the name has "
               + resolved.size()
-              + " addresses; allowed is 1 to "
+              + " addresses; the allowed range is 1 to "
               + CheckLimits.RESOLVED_ADDRESSES_MAX);
     }
     for (InetAddress address : resolved) {

@@ -92,7 +92,7 @@ public final class CheckJson {
       return List.of();
     }
     if (!json.isArray()) {
-      throw new InvalidInstanceException("checks", "is no array of checks");
+      throw new InvalidInstanceException("checks", "must be an array of checks");
     }
     Fields.between("checks", json.size(), 0, CheckLimits.CHECKS_MAX, "checks");
     List<CheckSpec> checks = new ArrayList<>();
@@ -121,7 +121,7 @@ public final class CheckJson {
             String service = fields.text("service");
             yield new CheckSpec.Grpc(terms, service == null ? "" : service, tls(fields));
           }
-          default -> throw new InvalidInstanceException("type", "is none of http, tcp, grpc");
+          default -> throw new InvalidInstanceException("type", "must be http, tcp or grpc");
         };
     fields.refuseOthers();
     return check;
@@ -130,7 +130,7 @@ public final class CheckJson {
   private static CheckTerms terms(JsonFields fields) {
     String id = fields.text("id");
     if (id == null) {
-      throw fields.missing("id", "what to call this check, unique within the instance");
+      throw fields.missing("id", "a name that is unique within the instance");
     }
     long intervalSeconds =
         fields.number("intervalSeconds", CheckLimits.INTERVAL_MILLIS_DEFAULT / 1_000);
@@ -144,7 +144,7 @@ public final class CheckJson {
     String initial = fields.text("initial");
     Health health = initial == null ? Health.CRITICAL : Health.find(initial);
     if (health == null) {
-      throw new InvalidInstanceException("initial", "is none of passing, warning, critical");
+      throw new InvalidInstanceException("initial", "must be passing, warning or critical");
     }
     return new CheckTerms(
         id,
@@ -168,7 +168,7 @@ public final class CheckJson {
     if (json.isIntegralNumber() && json.canConvertToInt()) {
       return new TargetPort.Numbered(json.asInt());
     }
-    throw new InvalidInstanceException("port", "neither a number nor the name of a port");
+    throw new InvalidInstanceException("port", "must be a port number or a port name");
   }
 
   private static CheckSpec.Http http(JsonFields fields, CheckTerms terms) {
@@ -179,14 +179,14 @@ public final class CheckJson {
     TlsTerms tls = tls(fields);
     boolean https = "https".equals(scheme);
     if (scheme != null && !https && !scheme.equals("http")) {
-      throw new InvalidInstanceException("scheme", "is neither http nor https");
+      throw new InvalidInstanceException("scheme", "must be http or https");
     }
     if (!https && tls != null) {
       throw new InvalidInstanceException(
           "tls",
-          "is for https, and the scheme is http"
-              + (scheme == null ? ", as always where none is told" : "")
-              + ": add \"scheme\":\"https\", or leave it out");
+          "requires https, but the scheme is http"
+              + (scheme == null ? " by default" : "")
+              + ": add \"scheme\":\"https\" or remove tls");
     }
     return new CheckSpec.Http(
         terms,
@@ -204,11 +204,11 @@ public final class CheckJson {
       return headers;
     }
     if (!json.isObject()) {
-      throw new InvalidInstanceException("headers", "is no object of texts by name");
+      throw new InvalidInstanceException("headers", "must be an object with string values");
     }
     for (Map.Entry<String, JsonNode> header : json.properties()) {
       if (!header.getValue().isTextual()) {
-        throw new InvalidInstanceException("headers." + header.getKey(), "is no text");
+        throw new InvalidInstanceException("headers." + header.getKey(), "must be a string");
       }
       headers.put(header.getKey(), header.getValue().asText());
     }

@@ -106,7 +106,7 @@ public final class CheckRunner implements AutoCloseable {
                 tick(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
               } catch (Throwable unexpected) {
                 // An Error too: what is scheduled would not run again.
-                LOG.error("active checks failed; they are tried again", unexpected);
+                LOG.error("Active checks failed and will be retried", unexpected);
               }
             },
             TICK_MILLIS,
@@ -161,7 +161,7 @@ public final class CheckRunner implements AutoCloseable {
     up = reachable;
     verdicts.up(reachable);
     if (up.isEmpty()) {
-      LOG.info("no majority is in touch: active checks of this node rest");
+      LOG.info("No quorum: pausing active checks on this node");
       return;
     }
     if (wasCutOff) {

@@ -72,17 +72,17 @@ public sealed interface CheckSpec {
       Fields.utf8AtMost("path", path, 1, CheckLimits.PATH_BYTES_MAX);
       if (!PATH.matcher(path).matches()) {
         throw new InvalidInstanceException(
-            "path", "starts with a slash and has no blanks, no fragment, and only ASCII");
+            "path", "must start with a slash and be ASCII without spaces or a fragment");
       }
       if (!METHODS.contains(method)) {
         throw new InvalidInstanceException(
-            "method", "is none of " + String.join(", ", METHODS.stream().sorted().toList()));
+            "method", "must be one of " + String.join(", ", METHODS.stream().sorted().toList()));
       }
       headers = checkHeaders(headers);
       if (bodyContains != null) {
         Fields.utf8AtMost("bodyContains", bodyContains, 1, CheckLimits.BODY_CONTAINS_BYTES_MAX);
         if (method.equals("HEAD")) {
-          throw new InvalidInstanceException("bodyContains", "an answer to HEAD has no body");
+          throw new InvalidInstanceException("bodyContains", "cannot be used with HEAD");
         }
       }
     }
@@ -108,9 +108,9 @@ public sealed interface CheckSpec {
             || !HEADER_NAME.matcher(name).matches()) {
           throw new InvalidInstanceException(
               "headers",
-              "a header's name has 1 to "
+              "a header name must be 1 to "
                   + CheckLimits.HEADER_NAME_LENGTH_MAX
-                  + " characters of a token");
+                  + " HTTP token characters");
         }
         if (HEADERS_REFUSED.contains(name) || name.startsWith("proxy-")) {
           throw new InvalidInstanceException(field, "cannot be set by a check");
@@ -120,7 +120,7 @@ public sealed interface CheckSpec {
           throw new InvalidInstanceException(field, "has characters that are not ASCII");
         }
         if (checked.put(name, header.getValue()) != null) {
-          throw new InvalidInstanceException(field, "is there twice");
+          throw new InvalidInstanceException(field, "appears twice");
         }
       }
       return Collections.unmodifiableSortedMap(checked);
@@ -170,12 +170,11 @@ public sealed interface CheckSpec {
       CheckSpec check = checks.get(i);
       if (!ids.add(check.id())) {
         throw new InvalidInstanceException(
-            "checks[" + i + "].id", "'" + check.id() + "' is there twice");
+            "checks[" + i + "].id", "'" + check.id() + "' appears twice");
       }
       if (check.terms().port() instanceof TargetPort.Named named && !ports.contains(named.name())) {
         throw new InvalidInstanceException(
-            "checks[" + i + "].port",
-            "the instance has no port that is named '" + named.name() + "'");
+            "checks[" + i + "].port", "the instance has no port named '" + named.name() + "'");
       }
     }
     return List.copyOf(checks);

@@ -33,9 +33,9 @@ public record CheckTerms(
     if (!ID.matcher(id).matches()) {
       throw new InvalidInstanceException(
           "id",
-          "a check's id has 1 to "
+          "must be 1 to "
               + CheckLimits.ID_LENGTH_MAX
-              + " of the characters A-Z a-z 0-9 . _ - and starts with a letter or a digit");
+              + " characters from A-Z a-z 0-9 . _ - and start with a letter or digit");
     }
     Fields.between(
         "intervalSeconds",
@@ -44,7 +44,7 @@ public record CheckTerms(
         CheckLimits.INTERVAL_MILLIS_MAX,
         "ms");
     if (intervalMillis % 1_000 != 0) {
-      throw new InvalidInstanceException("intervalSeconds", "is no whole number");
+      throw new InvalidInstanceException("intervalSeconds", "must be an integer");
     }
     Fields.between(
         "timeoutMillis",

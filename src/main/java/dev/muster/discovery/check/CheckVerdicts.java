@@ -175,7 +175,8 @@ final class CheckVerdicts {
     }
     if (opinion instanceof ProbeResult.Found found && found.health() != Health.CRITICAL) {
       LOG.infof(
-          "%s finds check %s of %s %s, this node finds it critical (%s): nothing is written",
+          "%s reports check %s of %s as %s but this node reports critical (%s); keeping"
+              + " the current status",
           other, check.spec.id(), check.instance.key(), found.health().text(), check.output);
       listener.disputed();
       check.forget(written(check));
@@ -202,7 +203,7 @@ final class CheckVerdicts {
                         () -> {
                           check.reporting = false;
                           if (failed != null) {
-                            LOG.debugf("a verdict was not written: %s", failed.getMessage());
+                            LOG.debugf("Could not store a check result: %s", failed.getMessage());
                             unwritten.add(check);
                           } else if (!check.given && !up.isEmpty()) {
                             settle(check); // it may have changed meanwhile

@@ -149,7 +149,7 @@ final class CheckedInstances implements AutoCloseable {
     try {
       return CheckedInstance.of(key, node.stat().createdRevision(), node.data());
     } catch (InvalidInstanceException | UncheckedIOException unknown) {
-      LOG.warnf("the checks of %s are of another version, and do not run: %s", key, unknown);
+      LOG.warnf("Skipping the checks of %s, written by an incompatible version: %s", key, unknown);
       return null;
     }
   }

@@ -14,7 +14,7 @@ final class Fields {
           field,
           "is "
               + value
-              + "; allowed is "
+              + "; the allowed range is "
               + min
               + " to "
               + max
@@ -36,7 +36,7 @@ final class Fields {
     int length = text.getBytes(StandardCharsets.UTF_8).length;
     if (length < min || length > max) {
       throw new InvalidInstanceException(
-          field, "has " + length + " bytes; allowed is " + min + " to " + max);
+          field, "has " + length + " bytes; the allowed range is " + min + " to " + max);
     }
   }
 }

@@ -24,7 +24,7 @@ final class JsonFields {
   static JsonFields of(String prefix, JsonNode json) {
     if (!json.isObject()) {
       String name = prefix.isEmpty() ? "check" : prefix.substring(0, prefix.length() - 1);
-      throw new InvalidInstanceException(name, "is no object");
+      throw new InvalidInstanceException(name, "must be an object");
     }
     return new JsonFields(prefix, json);
   }
@@ -39,7 +39,7 @@ final class JsonFields {
   @Nullable String text(String field) {
     JsonNode value = take(field);
     if (value != null && !value.isTextual()) {
-      throw new InvalidInstanceException(prefix + field, "is no text");
+      throw new InvalidInstanceException(prefix + field, "must be a string");
     }
     return value == null ? null : value.asText();
   }
@@ -47,7 +47,7 @@ final class JsonFields {
   long number(String field, long otherwise) {
     JsonNode value = take(field);
     if (value != null && !(value.isIntegralNumber() && value.canConvertToLong())) {
-      throw new InvalidInstanceException(prefix + field, "is no whole number");
+      throw new InvalidInstanceException(prefix + field, "must be an integer");
     }
     return value == null ? otherwise : value.asLong();
   }
@@ -60,7 +60,7 @@ final class JsonFields {
   boolean flag(String field, boolean otherwise) {
     JsonNode value = take(field);
     if (value != null && !value.isBoolean()) {
-      throw new InvalidInstanceException(prefix + field, "is neither true nor false");
+      throw new InvalidInstanceException(prefix + field, "must be true or false");
     }
     return value == null ? otherwise : value.asBoolean();
   }
@@ -71,7 +71,7 @@ final class JsonFields {
 
   void refuseOthers() {
     for (String field : left) {
-      throw new InvalidInstanceException(prefix + field, "is no field of a check of this type");
+      throw new InvalidInstanceException(prefix + field, "is not a field of this check type");
     }
   }
 }

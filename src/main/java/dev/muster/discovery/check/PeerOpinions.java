@@ -42,7 +42,8 @@ public final class PeerOpinions implements SecondOpinions {
         .ask(node, Peers.Topic.CHECKS, encode(question), within.plus(WAY))
         .thenApply(PeerOpinions::decodeResult)
         .exceptionally(
-            failure -> new ProbeResult.NotAsked(node + " did not answer: " + failure.getMessage()));
+            failure ->
+                new ProbeResult.NotAsked(node + " did not respond: " + failure.getMessage()));
   }
 
   // ---- being asked
@@ -51,7 +52,7 @@ public final class PeerOpinions implements SecondOpinions {
     Question question = decodeQuestion(bytes);
     Node node = ledger.local().tree().find(question.key().path());
     if (node == null || node.stat().createdRevision() != question.createdRevision()) {
-      return notAsked("it is not registered so here");
+      return notAsked("this node has a different registration");
     }
     CheckedInstance instance;
     Optional<CheckSpec> check;
@@ -62,10 +63,10 @@ public final class PeerOpinions implements SecondOpinions {
               .filter(each -> each.terms().id().equals(question.check()))
               .findFirst();
     } catch (InvalidInstanceException ofAnotherVersion) {
-      return notAsked("its checks are of another version");
+      return notAsked("the checks were written by an incompatible version");
     }
     return check.isEmpty()
-        ? notAsked("it has no such check here")
+        ? notAsked("this node does not know the check")
         : prober.probe(instance.target(check.get()), check.get()).thenApply(PeerOpinions::encode);
   }
 

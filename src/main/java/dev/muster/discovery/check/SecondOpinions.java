@@ -9,7 +9,7 @@ public interface SecondOpinions {
   /** Nobody can be asked. */
   SecondOpinions NONE =
       (node, question, within) ->
-          CompletableFuture.completedFuture(new ProbeResult.NotAsked("no other node can be asked"));
+          CompletableFuture.completedFuture(new ProbeResult.NotAsked("no other node is available"));
 
   /**
    * Asks a node. The future ends in bounded time, never with an exception: a node that does not

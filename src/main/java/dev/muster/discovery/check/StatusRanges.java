@@ -20,7 +20,7 @@ public record StatusRanges(List<Range> ranges) {
     public Range {
       if (from < 200 || to > 599 || from > to) {
         throw new InvalidInstanceException(
-            FIELD, from + "-" + to + " is no range of final statuses, 200 to 599");
+            FIELD, from + "-" + to + " is not a status range within 200 to 599");
       }
     }
 
@@ -52,7 +52,7 @@ public record StatusRanges(List<Range> ranges) {
     Matcher matcher = RANGE.matcher(text);
     if (!matcher.matches()) {
       throw new InvalidInstanceException(
-          FIELD, "is no list of statuses and ranges of them, such as 200-299,304");
+          FIELD, "must be a list of status codes or ranges, such as 200-299,304");
     }
     int from = Integer.parseInt(matcher.group(1));
     return new Range(from, matcher.group(2) == null ? from : Integer.parseInt(matcher.group(2)));

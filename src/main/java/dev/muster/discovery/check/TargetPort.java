@@ -24,7 +24,7 @@ public sealed interface TargetPort {
 
     public Named {
       if (!NAME.matcher(name).matches()) {
-        throw new InvalidInstanceException("port", "neither a number nor the name of a port");
+        throw new InvalidInstanceException("port", "must be a port number or a port name");
       }
     }
   }
@@ -44,7 +44,7 @@ public sealed interface TargetPort {
       Integer port = named.get(wanted.name());
       if (port == null) {
         throw new InvalidInstanceException(
-            "port", "the instance has no port that is named '" + wanted.name() + "'");
+            "port", "the instance has no port named '" + wanted.name() + "'");
       }
       return port;
     }

@@ -34,12 +34,11 @@ public record TlsTerms(boolean verify, @Nullable String serverName, @Nullable St
     if (serverName != null
         && (serverName.length() > CheckLimits.SERVER_NAME_LENGTH_MAX
             || !NAME.matcher(serverName).matches())) {
-      throw new InvalidInstanceException("tls.serverName", "is no host name");
+      throw new InvalidInstanceException("tls.serverName", "is not a valid host name");
     }
     if (ca != null) {
       if (!verify) {
-        throw new InvalidInstanceException(
-            "tls.ca", "certificates to trust have no use where nothing is verified");
+        throw new InvalidInstanceException("tls.ca", "cannot be used when tls.verify is false");
       }
       Fields.utf8AtMost("tls.ca", ca, 1, CheckLimits.CA_BYTES_MAX);
       certificates(ca);
@@ -72,7 +71,7 @@ public record TlsTerms(boolean verify, @Nullable String serverName, @Nullable St
   private static InvalidInstanceException noCertificates(@Nullable Throwable cause) {
     InvalidInstanceException invalid =
         new InvalidInstanceException(
-            "tls.ca", "holds no certificates: PEM, from -----BEGIN CERTIFICATE----- on");
+            "tls.ca", "must contain PEM certificates (-----BEGIN CERTIFICATE-----)");
     if (cause != null) {
       invalid.initCause(cause);
     }

@@ -27,7 +27,7 @@ public record DnsSettings(
    */
   public DnsSettings {
     if (inet(address) == null) {
-      throw invalid("address", "is an IP address to listen on, such as 127.0.0.1, not " + address);
+      throw invalid("address", "must be an IP address such as 127.0.0.1, not " + address);
     }
     between("port", port, 0, PORT_MAX);
     between("ttl", ttlSeconds, 0, DnsLimits.TTL_SECONDS_MAX);
@@ -67,12 +67,12 @@ public record DnsSettings(
     }
     throw invalid(
         "domain",
-        "is a domain of at most " + DOMAIN_BYTES_MAX + " bytes, such as muster., not " + text);
+        "must be a domain of at most " + DOMAIN_BYTES_MAX + " bytes, such as muster., not " + text);
   }
 
   private static void between(String property, int value, int min, int max) {
     if (value < min || value > max) {
-      throw invalid(property, "is from " + min + " to " + max + ", not " + value);
+      throw invalid(property, "must be from " + min + " to " + max + ", not " + value);
     }
   }
 

@@ -4,6 +4,7 @@ import dev.muster.discovery.Instance;
 import dev.muster.discovery.Port;
 import dev.muster.discovery.Selection;
 import java.net.InetAddress;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.TextParseException;
@@ -14,7 +15,7 @@ import org.xbill.DNS.TextParseException;
  * @param weight that counts, of the service's settings or its own
  * @param address absent if it is known by a host name
  * @param target what SRV records point at: a name of ours that has the address, or the host's own;
- *     absent if that would be too long for DNS
+ *     absent if that would not be a valid host name
  */
 record Endpoint(
     String id,
@@ -22,6 +23,7 @@ record Endpoint(
     int weight,
     @Nullable InetAddress address,
     @Nullable Name target) {
+  private static final Pattern NOT_IN_HOST_NAMES = Pattern.compile("[:@#$]");
 
   /**
    * @param service the domain name of its service
@@ -34,9 +36,13 @@ record Endpoint(
         picked.instance(),
         picked.weight(),
         inet,
-        inet == null
-            ? name(address, Name.root)
-            : name(picked.id() + "." + AskedName.Kind.ID.label, service));
+        inet == null ? name(address, Name.root) : hostName(picked.id(), service));
+  }
+
+  /** Returns null for ids like {@code host:app:8080}: resolvers discard such SRV targets. */
+  private static @Nullable Name hostName(String id, Name service) {
+    Name name = name(id + "." + AskedName.Kind.ID.label, service);
+    return name == null || NOT_IN_HOST_NAMES.matcher(name.toString()).find() ? null : name;
   }
 
   /** The number of the port; absent if it has none of the name and protocol. */
@@ -68,7 +74,7 @@ record Endpoint(
     };
   }
 
-  /** Of letters, digits and {@code . - _} alone; absent if it is too long for DNS. */
+  /** Parses a name; returns null if it is too long for DNS. */
   static @Nullable Name name(String text, Name origin) {
     try {
       return Name.fromString(text, origin);

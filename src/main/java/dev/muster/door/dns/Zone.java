@@ -45,6 +45,7 @@ final class Zone {
   private final Endpoints endpoints = new Endpoints();
   private final Name nameServer;
   private final Name hostmaster;
+  private final AddressNames addressNames;
 
   /**
    * @param chance from 0 to below 1, evenly; from any thread
@@ -54,6 +55,7 @@ final class Zone {
     this.chance = chance;
     this.nameServer = below("ns");
     this.hostmaster = below("hostmaster");
+    this.addressNames = new AddressNames(below("addr"));
   }
 
   private Name below(String label) {
@@ -103,10 +105,13 @@ final class Zone {
     }
     Place place = place(state, name);
     if (name.equals(nameServer)) {
-      return nameServer(name, type);
+      return host(name, settings.ownAddress(), type);
     }
     if (place == null) {
-      return Found.NO_NAME;
+      InetAddress encoded = addressNames.decode(name);
+      return encoded != null || name.equals(addressNames.parent())
+          ? host(name, encoded, type)
+          : Found.NO_NAME;
     }
     Node service = place.service;
     if (service == null || place.asked.bare()) {
@@ -149,8 +154,8 @@ final class Zone {
     };
   }
 
-  private Found nameServer(Name name, int type) {
-    List<Record> address = addressOf(name, settings.ownAddress());
+  private Found host(Name name, @Nullable InetAddress inet, int type) {
+    List<Record> address = addressOf(name, inet);
     return type == Type.ANY
         ? refusal(name)
         : Found.of(address.stream().filter(record -> record.getType() == type).toList());
@@ -268,10 +273,13 @@ final class Zone {
     Map<Name, InetAddress> addresses = new LinkedHashMap<>();
     for (Endpoint endpoint : fitting) {
       Integer port = endpoint.port(asked.port());
+      InetAddress address = endpoint.address();
       Name target = endpoint.target();
+      if (target == null && address != null) {
+        target = addressNames.encode(address);
+      }
       if (port != null && target != null) {
         weights.merge(new Target(target, port), endpoint.weight(), Integer::sum);
-        InetAddress address = endpoint.address();
         if (address != null) {
           addresses.put(target, address);
         }

@@ -114,7 +114,7 @@ public class BulkResource {
   @POST
   @Operation(
       operationId = "bulkInstances",
-      summary = "Registers, renews and deregisters many instances; each for itself")
+      summary = "Registers, renews and deregisters instances in bulk; entries fail independently")
   @RequestBody(
       required = true,
       content =
@@ -123,7 +123,7 @@ public class BulkResource {
               schema = @Schema(implementation = BulkBody.class)))
   @APIResponse(
       responseCode = "200",
-      description = "What became of each",
+      description = "One result per entry",
       content = @Content(schema = @Schema(implementation = Results.class)))
   public Uni<Answer> run(@Context RoutingContext context) {
     Query.of(context, Set.of());
@@ -170,7 +170,7 @@ public class BulkResource {
 
   private CompletableFuture<Done> add(RoutingContext context, InstanceKey key, ToRegister one) {
     if (one.instance == null) {
-      throw InstanceBody.missing("instance", "address, port and so on");
+      throw InstanceBody.missing("instance", "the registration, with address and port");
     }
     Registration registration =
         Json.decode(one.instance, InstanceBody.class).toRegistration(context);
@@ -215,7 +215,8 @@ public class BulkResource {
       String service = one == null ? null : one.service();
       String id = one == null ? null : one.id();
       if (one == null || service == null || id == null) {
-        throw InstanceBody.missing(service == null ? "service" : "id", "which instance it is");
+        throw InstanceBody.missing(
+            service == null ? "service" : "id", "it identifies the instance");
       }
       under = act.apply(new InstanceKey(namespace, service, id), one);
     } catch (RuntimeException wrong) {

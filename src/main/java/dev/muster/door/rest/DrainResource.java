@@ -53,12 +53,12 @@ public class DrainResource {
   @PUT
   @Operation(
       operationId = "drainInstance",
-      summary = "Takes an instance out of traffic; waits for the proof that all who follow know it",
+      summary = "Drains an instance and optionally waits for subscribers to confirm",
       description =
-          "With `Prefer: wait=30`, until every subscriber of the service has confirmed a list"
-              + " without it, at most so long. `drained` tells whether all have; if not,"
-              + " `unconfirmed` tells who has not. Asking again goes on waiting. If the drain"
-              + " is ended meanwhile, `draining` is false and nothing is proven.")
+          "With `Prefer: wait=30`, waits up to 30 seconds for every subscriber to "
+              + "confirm a list without the instance. `drained` is true if all did; otherwise"
+              + " `unconfirmed` lists the rest. Repeat the request to keep waiting. "
+              + "`draining` is false if the drain was cancelled meanwhile.")
   public Uni<Answer> drain(@Context RoutingContext context) {
     Query.of(context, Set.of());
     InstanceKey key = key(context);
@@ -103,7 +103,7 @@ public class DrainResource {
   @GET
   @Operation(
       operationId = "getDrain",
-      summary = "Shows whether an instance is taken out of traffic, and who does not know it yet")
+      summary = "Returns the drain status and the subscribers that have not confirmed it")
   public Uni<Answer> get(@Context RoutingContext context) {
     Query query = Query.of(context, Set.of(Query.CONSISTENCY));
     InstanceKey key = key(context);
@@ -123,7 +123,7 @@ public class DrainResource {
   }
 
   @DELETE
-  @Operation(operationId = "undrainInstance", summary = "Puts an instance back into traffic")
+  @Operation(operationId = "undrainInstance", summary = "Cancels a drain")
   public Uni<Answer> undrain(@Context RoutingContext context) {
     Query.of(context, Set.of());
     InstanceKey key = key(context);

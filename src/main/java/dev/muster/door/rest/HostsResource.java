@@ -60,12 +60,12 @@ public class HostsResource {
   public record HostPage(List<Host> hosts, @Nullable String next) {}
 
   @GET
-  @Operation(operationId = "listHosts", summary = "Lists the hosts that are maintained; long-polls")
+  @Operation(operationId = "listHosts", summary = "Lists hosts in maintenance; long poll")
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @APIResponse(
       responseCode = "200",
-      description = "A page, in the order of addresses",
+      description = "A page of hosts, sorted by address",
       content = @Content(schema = @Schema(implementation = HostPage.class)))
   public Uni<Answer> list(@Context RoutingContext context) {
     Query query = Query.of(context, Set.of(Query.CONSISTENCY, Query.LIMIT, Query.CURSOR));
@@ -101,7 +101,7 @@ public class HostsResource {
   @Path("/{address}/maintenance")
   @Operation(
       operationId = "beginMaintenance",
-      summary = "Takes all instances at an address out of traffic, and who registers there later")
+      summary = "Starts maintenance: current and future instances on the host get no traffic")
   @RequestBody(
       required = true,
       content =
@@ -110,7 +110,7 @@ public class HostsResource {
               schema = @Schema(implementation = Maintenance.class)))
   @APIResponse(
       responseCode = "200",
-      description = "All of them are out",
+      description = "All instances on the host are out of traffic",
       content = @Content(schema = @Schema(implementation = Hosts.Told.class)))
   public Uni<Answer> begin(@Context RoutingContext context) {
     Query.of(context, Set.of());
@@ -120,7 +120,7 @@ public class HostsResource {
             body -> {
               String reason = body.reason();
               if (reason == null) {
-                throw InstanceBody.missing("reason", "why, for people: 'new disk, until 14:00'");
+                throw InstanceBody.missing("reason", "a note such as 'new disk, until 14:00'");
               }
               return Uni.createFrom().completionStage(() -> hosts.begin(address, reason));
             })
@@ -129,10 +129,10 @@ public class HostsResource {
 
   @DELETE
   @Path("/{address}/maintenance")
-  @Operation(operationId = "endMaintenance", summary = "Brings them back into traffic")
+  @Operation(operationId = "endMaintenance", summary = "Ends maintenance of a host")
   @APIResponse(
       responseCode = "200",
-      description = "All of them are back",
+      description = "The instances on the host receive traffic again",
       content = @Content(schema = @Schema(implementation = Hosts.Told.class)))
   public Uni<Answer> end(@Context RoutingContext context) {
     Query.of(context, Set.of());

@@ -7,6 +7,7 @@ import dev.muster.discovery.Instance;
 import dev.muster.discovery.Port;
 import dev.muster.discovery.Presence;
 import dev.muster.discovery.Registration;
+import dev.muster.discovery.check.CheckHeaders;
 import dev.muster.discovery.check.CheckJson;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ public record InstanceBody(
     @Nullable String address,
     @Nullable Integer port,
     @Nullable List<PortBody> ports,
-    @Nullable Integer weight,
+    @Nullable Double weight,
     @Nullable String zone,
     @Nullable String region,
     @Nullable String version,
@@ -49,7 +50,7 @@ public record InstanceBody(
   public record PortBody(@Nullable String name, @Nullable Integer port, @Nullable String protocol) {
     private Port toPort() {
       if (name == null) {
-        throw missing("ports.name", "what to ask for this port by, such as grpc");
+        throw missing("ports.name", "a port name such as grpc");
       }
       if (port == null) {
         throw missing("ports.port", PORT_RULE);
@@ -69,14 +70,27 @@ public record InstanceBody(
             address,
             firstPort(named),
             named,
-            weight == null ? DiscoveryLimits.WEIGHT_DEFAULT : weight,
+            weight == null ? DiscoveryLimits.WEIGHT_DEFAULT : wholeWeight("weight", weight),
             zone,
             region,
             version,
             tags == null ? Collections.emptySortedSet() : tags(tags),
             metadata == null ? Collections.emptySortedMap() : metadata(metadata)),
-        checks == null ? List.of() : CheckJson.read(checks),
+        CheckHeaders.requireUnmasked(CheckJson.read(checks)),
         presence(context));
+  }
+
+  /** Accepts {@code 1.0}, as Nacos clients write it. Rounding a fraction would shift traffic. */
+  static int wholeWeight(String field, double weight) {
+    int whole = (int) weight;
+    if (whole != weight) {
+      throw invalid(
+          field,
+          "must be a whole number from 0 to "
+              + DiscoveryLimits.WEIGHT_MAX
+              + ". Weights are relative: use 1 and 2 instead of 0.5 and 1");
+    }
+    return whole;
   }
 
   private int firstPort(List<Port> named) {
@@ -94,7 +108,7 @@ public record InstanceBody(
     List<Port> named = new ArrayList<>();
     for (PortBody body : ports) {
       if (body == null) {
-        throw invalid("ports", "a port is an object, not null");
+        throw invalid("ports", "a port must be an object, not null");
       }
       named.add(body.toPort());
     }
@@ -110,7 +124,7 @@ public record InstanceBody(
       if (ttlSeconds != null || graceSeconds != null) {
         throw invalid(
             ttlSeconds != null ? "ttlSeconds" : "graceSeconds",
-            "the session has its own time to live; leave one of them out");
+            "cannot be combined with a session, which has its own TTL");
       }
       return new Presence.Bound(SessionSecrets.id(session), SessionSecrets.of(context));
     }
@@ -118,7 +132,7 @@ public record InstanceBody(
       if (ttlSeconds != null || graceSeconds != null) {
         throw invalid(
             ttlSeconds != null ? "ttlSeconds" : "graceSeconds",
-            "a persistent instance has no time to live; leave it out");
+            "cannot be set on a persistent instance");
       }
       return new Presence.Persistent();
     }
@@ -143,7 +157,7 @@ public record InstanceBody(
     Limits.between("instance.tags", tags.size(), 0, DiscoveryLimits.TAGS_MAX, "");
     Set<@Nullable String> distinct = new HashSet<>(tags);
     if (distinct.contains(null)) {
-      throw invalid("tags", "a tag is a text, not null");
+      throw invalid("tags", "a tag must be a string, not null");
     }
     return new TreeSet<>(tags);
   }
@@ -151,7 +165,7 @@ public record InstanceBody(
   static TreeMap<String, String> metadata(Map<String, String> metadata) {
     for (Map.Entry<String, @Nullable String> entry : metadata.entrySet()) {
       if (entry.getValue() == null) {
-        throw invalid("metadata." + entry.getKey(), "a value is a text, not null");
+        throw invalid("metadata." + entry.getKey(), "must be a string, not null");
       }
     }
     return new TreeMap<>(metadata);

@@ -32,10 +32,10 @@ import org.jspecify.annotations.Nullable;
 final class InstanceJson {
   private InstanceJson() {}
 
-  /** One instance. */
-  static byte[] one(String id, Node node, State state) {
+  /** Encodes one instance in detail; {@code data} is the registration as the caller may see it. */
+  static byte[] one(String id, Node node, Bytes data, State state) {
     ByteArrayOutputStream out = new ByteArrayOutputStream(512);
-    append(out, id, node, state, true, node.data());
+    append(out, id, node, state, true, data);
     return out.toByteArray();
   }
 

@@ -1,6 +1,7 @@
 package dev.muster.door.rest;
 
 import dev.muster.coordination.SessionId;
+import dev.muster.core.Bytes;
 import dev.muster.core.Node;
 import dev.muster.discovery.Discovery;
 import dev.muster.discovery.InstanceKey;
@@ -39,14 +40,16 @@ public class InstanceResource {
 
   private final Discovery discovery;
   private final LongPolls polls;
+  private final Admission admission;
 
-  InstanceResource(Discovery discovery, LongPolls polls) {
+  InstanceResource(Discovery discovery, LongPolls polls, Admission admission) {
     this.discovery = discovery;
     this.polls = polls;
+    this.admission = admission;
   }
 
   @GET
-  @Operation(operationId = "getInstance", summary = "Shows an instance; long poll")
+  @Operation(operationId = "getInstance", summary = "Returns an instance; long poll")
   public Uni<Answer> get(@Context RoutingContext context) {
     Query query = Query.of(context, Set.of(Query.CONSISTENCY));
     InstanceKey key = key(context);
@@ -62,14 +65,18 @@ public class InstanceResource {
               ? new Look.Seen(EntityTag.ABSENT, () -> Problems.answer(unknown(key)))
               : new Look.Seen(
                   node.stat().modifiedRevision(),
-                  () -> Answer.of(200, state).withJson(InstanceJson.one(key.id(), node, state)));
+                  () -> {
+                    Bytes data = InstanceMasking.visibleData(admission, context, path, node);
+                    return Answer.of(200, state)
+                        .withJson(InstanceJson.one(key.id(), node, data, state));
+                  });
         });
   }
 
   static Problem unknown(InstanceKey key) {
     return new Problem(
         Code.UNKNOWN_INSTANCE,
-        "service '" + key.service() + "' has no instance '" + key.id() + "' now");
+        "service '" + key.service() + "' has no instance '" + key.id() + "'");
   }
 
   @PUT
@@ -84,20 +91,18 @@ public class InstanceResource {
               schema = @Schema(implementation = InstanceBody.class)))
   @APIResponse(
       responseCode = "200",
-      description = "It was registered; its lease is renewed",
+      description = "The instance already existed and its lease was renewed",
       content = @Content(mediaType = MediaType.APPLICATION_JSON))
   @APIResponse(
       responseCode = "201",
-      description = "It is registered now",
+      description = "The instance was registered",
       content = @Content(mediaType = MediaType.APPLICATION_JSON))
   public Uni<Answer> register(@Context RoutingContext context) {
     Query.of(context, Set.of());
     InstanceKey key = key(context);
     if (!(EntityTag.condition(context) instanceof EntityTag.Condition.None)) {
       throw new Problem(
-          Code.INVALID_HEADER,
-          "a registration takes no If-Match or If-None-Match: it is for the instance itself to say"
-              + " where it is");
+          Code.INVALID_HEADER, "Registration does not support If-Match or If-None-Match");
     }
     return Bodies.json(context, InstanceBody.class)
         .flatMap(
@@ -127,7 +132,7 @@ public class InstanceResource {
   }
 
   @DELETE
-  @Operation(operationId = "deregisterInstance", summary = "Removes an instance at once")
+  @Operation(operationId = "deregisterInstance", summary = "Deregisters an instance")
   public Uni<Answer> deregister(@Context RoutingContext context) {
     Query.of(context, Set.of());
     InstanceKey key = key(context);
@@ -143,7 +148,7 @@ public class InstanceResource {
 
   private static @Nullable Long demanded(EntityTag.Condition condition) {
     if (condition instanceof EntityTag.Condition.Absent) {
-      throw new Problem(Code.INVALID_HEADER, "'If-None-Match: *' makes no sense for a deletion");
+      throw new Problem(Code.INVALID_HEADER, "DELETE does not support 'If-None-Match: *'");
     }
     return condition instanceof EntityTag.Condition.Revision revision ? revision.revision() : null;
   }

@@ -62,7 +62,7 @@ public class InstancesResource {
   @Parameter(name = Query.FROM, in = ParameterIn.QUERY)
   @Operation(
       operationId = "listInstances",
-      summary = "Lists a service's instances, picked and ordered as asked; long poll, or SSE")
+      summary = "Lists a service's instances, filtered and ordered; long poll, or SSE")
   public Uni<Answer> list(@Context RoutingContext context) {
     RequestPath request = RequestPath.of(context);
     String namespace = request.segment(NAMESPACE);
@@ -123,10 +123,10 @@ public class InstancesResource {
       return false;
     }
     if (!form.equals(COMPACT)) {
-      throw Query.invalid(FORM, "is '" + COMPACT + "', or left out for all there is to tell");
+      throw Query.invalid(FORM, "must be '" + COMPACT + "' or omitted");
     }
     if (query.text(Query.LIMIT) != null || query.text(Query.CURSOR) != null) {
-      throw Query.invalid(FORM, "has no pages: leave out 'limit' and 'cursor'; see 'subset'");
+      throw Query.invalid(FORM, "cannot be combined with 'limit' or 'cursor'; use 'subset'");
     }
     return true;
   }

@@ -58,7 +58,7 @@ public class LeaseResource {
               schema = @Schema(implementation = Heartbeat.class)))
   @Operation(
       operationId = "renewLease",
-      summary = "Renews an instance's lease, perhaps with how it does; 404 asks to register again")
+      summary = "Renews a lease and optionally reports health; on 404, register again")
   public Uni<Answer> renew(@Context RoutingContext context) {
     Query.of(context, Set.of());
     InstanceKey key = InstanceResource.key(context);
@@ -91,7 +91,7 @@ public class LeaseResource {
   @Parameter(name = LeaseStreams.ON_CLOSE, in = ParameterIn.QUERY)
   @Operation(
       operationId = "streamLease",
-      summary = "Keeps an instance's lease for as long as the stream is open; SSE")
+      summary = "Renews an instance's lease while the stream is open; SSE")
   public Uni<Answer> stream(@Context RoutingContext context) {
     boolean ends = LeaseStreams.endsOnClose(context);
     InstanceKey key = InstanceResource.key(context);

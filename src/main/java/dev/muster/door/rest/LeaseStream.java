@@ -178,7 +178,8 @@ final class LeaseStream {
               .whenComplete(
                   (closed, failed) -> {
                     if (failed != null) {
-                      LOG.debugf(failed, "a session whose stream was closed ends by its ttl");
+                      LOG.debugf(
+                          failed, "Could not end the session of a closed stream; it will expire");
                     }
                   });
     }

@@ -30,9 +30,7 @@ public class LeaseStreams {
     Query query = Query.of(context, Set.of(ON_CLOSE));
     if (!Headers.wantsEvents(context)) {
       throw new Problem(
-          Code.INVALID_HEADER,
-          "this is a stream, for as long as which the lease is kept: ask for it with 'Accept:"
-              + " text/event-stream'");
+          Code.INVALID_HEADER, "This endpoint is a stream. Send 'Accept: text/event-stream'");
     }
     String what = query.text(ON_CLOSE);
     if (what == null || what.equals("expire")) {
@@ -41,8 +39,7 @@ public class LeaseStreams {
     if (what.equals("end")) {
       return true;
     }
-    throw Query.invalid(
-        ON_CLOSE, "is 'expire' (default: the ttl begins), or 'end' for ending with the stream");
+    throw Query.invalid(ON_CLOSE, "must be 'expire' (the default) or 'end'");
   }
 
   /** Answers with the stream, to a client whose right to it was looked at. */

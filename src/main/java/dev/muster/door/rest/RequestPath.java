@@ -66,8 +66,7 @@ public record RequestPath(List<String> segments) {
   private static String segment(String raw, int start, int end) {
     if (start == end) {
       throw new Problem(
-          Code.EMPTY_SEGMENT,
-          "the path has two slashes in a row, or one at its end; each segment needs a name");
+          Code.EMPTY_SEGMENT, "the path has an empty segment: remove the double or trailing slash");
     }
     boolean plain = true;
     for (int i = start; i < end; i++) {
@@ -107,14 +106,13 @@ public record RequestPath(List<String> segments) {
       if (high < 0 || low < 0) {
         throw new Problem(
             Code.INVALID_PERCENT_ENCODING,
-            "the path has a '%' that two hexadecimal digits do not follow; '%' itself is %25");
+            "the path has a '%' without two hexadecimal digits; encode a literal '%' as %25");
       }
       int value = high * 16 + low;
       if (value == '/') {
         throw new Problem(
             Code.ENCODED_SLASH,
-            "the path has an encoded slash (%2F); a slash separates segments and is never part of"
-                + " one: write it plainly");
+            "the path has an encoded slash (%2F); use a plain '/' between segments");
       }
       if (value < ' ' || value == 0x7F) {
         throw invalidCharacter(value);
@@ -131,7 +129,7 @@ public record RequestPath(List<String> segments) {
               .decode(bytes.flip())
               .toString());
     } catch (CharacterCodingException e) {
-      throw new Problem(Code.INVALID_UTF8, "the path, percent-decoded, is not UTF-8");
+      throw new Problem(Code.INVALID_UTF8, "the decoded path is not valid UTF-8");
     }
   }
 

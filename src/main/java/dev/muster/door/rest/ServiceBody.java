@@ -26,16 +26,18 @@ public record ServiceBody(
     @Nullable List<Weight> weights) {
 
   /** The weight of all that a selector picks. */
-  public record Weight(@Nullable String where, @Nullable Integer weight) {
+  public record Weight(@Nullable String where, @Nullable Number weight) {
     private WeightRule toRule(int index) {
       String field = "weights[" + index + "].";
       if (where == null || weight == null) {
         throw InstanceBody.missing(
             field + (where == null ? "where" : "weight"),
-            "a selector, such as version=2, and the weight of what it picks");
+            "each rule needs a selector such as version=2 and a weight");
       }
       try {
-        return new WeightRule(Selector.parse(where), weight);
+        return new WeightRule(
+            Selector.parse(where),
+            InstanceBody.wholeWeight(field + "weight", weight.doubleValue()));
       } catch (SelectorException invalid) {
         throw InstanceBody.invalid(field + "where", String.valueOf(invalid.getMessage()));
       }
@@ -87,7 +89,7 @@ public record ServiceBody(
     List<WeightRule> rules = new ArrayList<>();
     for (Weight weight : weights) {
       if (weight == null) {
-        throw InstanceBody.invalid("weights", "a rule is an object, not null");
+        throw InstanceBody.invalid("weights", "a rule must be an object, not null");
       }
       rules.add(weight.toRule(rules.size()));
     }

@@ -26,11 +26,10 @@ public class ServiceLists {
   static final Set<String> PARAMETERS =
       Set.of(Query.CONSISTENCY, Query.LIMIT, Query.CURSOR, FAILING, ItemSearch.SEARCH);
 
-  static final String SEARCH_DESCRIPTION =
-      "Only services with this in their names, whatever its case";
+  static final String SEARCH_DESCRIPTION = "Case-insensitive substring of the service name";
   static final String PAGES =
-      "With `failing` or `search`, a page ends after looking at 10,000 services: follow `next`, also"
-          + " of a page that is empty.";
+      "With `failing` or `search`, a page ends after scanning 10,000 services. "
+          + "Follow `next` even if the page is empty.";
 
   private final Counts<Tally> tallies = new Counts<>(RestLimits.COUNTED_SERVICES_MAX, Tally::of);
 

@@ -64,10 +64,10 @@ public class ServiceResource {
   @GET
   @Operation(
       operationId = "getService",
-      summary = "Shows what is set for a service, or the defaults; long-polls")
+      summary = "Returns a service's settings or the defaults; long poll")
   @APIResponse(
       responseCode = "200",
-      description = "What is set",
+      description = "The settings",
       content = @Content(schema = @Schema(implementation = Service.class)))
   public Uni<Answer> get(@Context RoutingContext context) {
     Query query = Query.of(context, Set.of(Query.CONSISTENCY));
@@ -98,13 +98,13 @@ public class ServiceResource {
             + place.service
             + "' of namespace '"
             + place.namespace
-            + "' has no instances now, and nothing is set for it");
+            + "' has no instances or settings");
   }
 
   @PUT
   @Operation(
       operationId = "putService",
-      summary = "Sets what holds for a service; what is left out has its default")
+      summary = "Replaces a service's settings; omitted fields get their defaults")
   @RequestBody(
       required = true,
       content =
@@ -113,11 +113,11 @@ public class ServiceResource {
               schema = @Schema(implementation = ServiceBody.class)))
   @APIResponse(
       responseCode = "200",
-      description = "Something was set before",
+      description = "The settings were replaced",
       content = @Content(schema = @Schema(implementation = Service.class)))
   @APIResponse(
       responseCode = "201",
-      description = "Nothing was set before",
+      description = "The settings were created",
       content = @Content(schema = @Schema(implementation = Service.class)))
   @Fenced
   public Uni<Answer> put(@Context RoutingContext context) {
@@ -136,9 +136,7 @@ public class ServiceResource {
 
   @PUT
   @Path("/weights")
-  @Operation(
-      operationId = "putWeights",
-      summary = "Sets the weights of versions, zones or whatever a selector picks, in one go")
+  @Operation(operationId = "putWeights", summary = "Atomically replaces a service's weight rules")
   @RequestBody(
       required = true,
       content =
@@ -147,7 +145,7 @@ public class ServiceResource {
               schema = @Schema(implementation = ServiceBody.Weights.class)))
   @APIResponse(
       responseCode = "200",
-      description = "The rest of what is set stays as it was",
+      description = "The weights were replaced; other settings are unchanged",
       content = @Content(schema = @Schema(implementation = Service.class)))
   @Fenced
   public Uni<Answer> weigh(@Context RoutingContext context) {
@@ -185,8 +183,8 @@ public class ServiceResource {
   @DELETE
   @Operation(
       operationId = "deleteService",
-      summary = "Sets a service back to the defaults; its instances stay")
-  @APIResponse(responseCode = "200", description = "Nothing is set for it any more")
+      summary = "Resets a service's settings and keeps its instances")
+  @APIResponse(responseCode = "200", description = "The settings were reset")
   @Fenced
   public Uni<Answer> reset(@Context RoutingContext context) {
     Query.of(context, Set.of());
@@ -207,7 +205,7 @@ public class ServiceResource {
     EntityTag.Condition condition = EntityTag.condition(context);
     if (condition instanceof EntityTag.Condition.Present) {
       throw new Problem(
-          Code.INVALID_HEADER, "'If-Match: *' is not known here; send the revision you have read");
+          Code.INVALID_HEADER, "'If-Match: *' is not supported here; send the revision you read");
     }
     if (condition instanceof EntityTag.Condition.Absent) {
       return EntityTag.ABSENT;

@@ -54,7 +54,7 @@ public class ServicesResource {
       schema = @Schema(type = SchemaType.STRING, minLength = 1, maxLength = 256))
   @Operation(
       operationId = "listServices",
-      summary = "Lists the services with how many instances each has; long poll, or SSE",
+      summary = "Lists services with their instance counts; long poll, or SSE",
       description = ServiceLists.PAGES)
   public Uni<Answer> list(@Context RoutingContext context) {
     String namespace = RequestPath.of(context).segment(NAMESPACE);

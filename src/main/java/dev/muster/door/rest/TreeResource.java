@@ -124,7 +124,13 @@ public class TreeResource {
         query,
         new Look.At(Scope.NODE, path),
         state ->
-            see(state, path, node -> node.stat().modifiedRevision(), node -> data(state, node)));
+            see(
+                state,
+                path,
+                node -> node.stat().modifiedRevision(),
+                node ->
+                    data(
+                        state, node, InstanceMasking.visibleData(admission, context, path, node))));
   }
 
   private interface OfNode<T> {
@@ -141,11 +147,11 @@ public class TreeResource {
         : new Look.Seen(etag.of(node), () -> answer.of(node));
   }
 
-  private static Answer data(State state, Node node) {
+  private static Answer data(State state, Node node, Bytes data) {
     String stat = new String(Json.encode(StatJson.of(node.stat())), StandardCharsets.UTF_8);
     return Answer.of(200, state)
         .withHeader(STAT_HEADER, stat)
-        .withContent(MediaType.APPLICATION_OCTET_STREAM, node.data());
+        .withContent(MediaType.APPLICATION_OCTET_STREAM, data);
   }
 
   private static Answer stat(State state, dev.muster.core.Path path, Node node) {

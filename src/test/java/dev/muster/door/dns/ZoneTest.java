@@ -349,10 +349,12 @@ class ZoneTest {
   }
 
   @Test
-  void whatIsTooLongForDnsIsLeftOut() {
+  void idTooLongForDnsGetsAnAddressTarget() {
     world.put("cart", "x".repeat(64), at("10.0.0.1", 80));
     world.put("cart", "b", at("10.0.0.2", 80));
-    assertEquals(Set.of("0 1 80 b.id.cart.shop.muster."), answers("cart.shop.muster.", Type.SRV));
+    assertEquals(
+        Set.of("0 1 80 0a000001.addr.muster.", "0 1 80 b.id.cart.shop.muster."),
+        answers("cart.shop.muster.", Type.SRV));
     assertEquals(Set.of("10.0.0.1", "10.0.0.2"), answers("cart.shop.muster.", Type.A));
   }
 
@@ -367,5 +369,23 @@ class ZoneTest {
     assertTrue(zone.isLong(world.state(), name("v.tag.cart.shop.muster.")));
     find("cart.shop.muster.", Type.A);
     assertFalse(zone.isLong(world.state(), name("v.tag.cart.shop.muster.")), "it is kept ready");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"cart, host:cart:80", "providers:com.acme.Cart:1.0.0:eu, c1", "SHOP@@cart, c1"})
+  void srvTargetsAreValidHostNames(String service, String id) {
+    world.put(service, id, at("10.0.0.7", 80));
+    assertEquals(
+        Set.of("0 1 80 0a000007.addr.muster."), answers(service + ".shop.muster.", Type.SRV));
+    assertEquals(Set.of("10.0.0.7"), answers(id + ".id." + service + ".shop.muster.", Type.A));
+  }
+
+  @Test
+  void resolvesAddressNames() {
+    assertEquals(Set.of("10.0.0.7"), answers("0A000007.addr.muster.", Type.A));
+    assertEquals(Set.of("0:0:0:0:0:0:0:1"), answers("0".repeat(31) + "1.addr.muster.", Type.AAAA));
+    assertEquals(Set.of(), answers("addr.muster.", Type.A));
+    assertEquals(Rcode.NXDOMAIN, find("0a0007.addr.muster.", Type.A).rcode());
+    assertEquals(Rcode.NXDOMAIN, find("0a000007.shop.muster.", Type.A).rcode());
   }
 }

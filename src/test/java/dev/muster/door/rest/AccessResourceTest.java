@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
+import io.restassured.RestAssured;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
@@ -24,6 +25,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.BeforeEach;
@@ -115,6 +117,46 @@ class AccessResourceTest {
     } finally {
       limitWrites(1_000);
     }
+  }
+
+  @Test
+  void checkHeadersAreMaskedWithoutRegisterPermission() {
+    String namespace = name("masked");
+    String service = "/namespaces/" + namespace + "/services/SHOP@@cart:1";
+    String instance = "/api/v1" + service + "/instances/c1";
+    String reader = token("read", service);
+    String owner = token("read,register", service);
+    String body =
+        """
+        {"address":"127.0.0.1","port":%d,"checks":[
+          {"id":"up","type":"http","path":"/q/health","headers":{"X-Key":"%%s"}}]}
+        """
+            .formatted(RestAssured.port);
+    as(admin).put("/api/v1/namespaces/" + namespace).then().statusCode(201);
+    as(owner)
+        .contentType(ContentType.JSON)
+        .body(body.formatted("s3cret"))
+        .put(instance)
+        .then()
+        .statusCode(201);
+    as(owner)
+        .contentType(ContentType.JSON)
+        .body(body.formatted("<redacted>"))
+        .put(instance)
+        .then()
+        .statusCode(400)
+        .body("field", equalTo("checks[0].headers"));
+
+    for (String path :
+        List.of(instance, "/api/v1/tree/services/" + namespace + "/SHOP@@cart:1/c1")) {
+      as(reader).get(path).then().body(containsString("\"x-key\":\"<redacted>\""));
+      as(owner)
+          .get(path)
+          .then()
+          .header("Cache-Control", "no-store")
+          .body(containsString("\"x-key\":\"s3cret\""));
+    }
+    as(owner).delete(instance).then().statusCode(200);
   }
 
   @Test

@@ -243,7 +243,7 @@ class BulkResourceTest {
     bulk("{\"register\":[" + register("another", "i") + "]}")
         .body("results[0].problem.actual", equalTo(3))
         .body("results[0].problem.max", equalTo(1))
-        .body("results[0].problem.detail", containsString("has 3 instances, and may have 1:"));
+        .body("results[0].problem.detail", containsString("has 3 instances and its quota is 1:"));
     given().put(namespace).then().statusCode(200);
     given().get(namespace).then().body("instancesMax", equalTo(1));
   }

@@ -28,6 +28,7 @@ import java.io.BufferedReader;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -52,13 +53,14 @@ class InstancesResourceTest {
   @TestHTTPResource("/api/v1")
   URI api;
 
+  private String namespace;
   private String services;
   private String instances;
 
   /** A namespace for each test, so that none sees another's. */
   @BeforeEach
   void createNamespace(TestInfo test) {
-    String namespace =
+    namespace =
         "n" + Integer.toHexString((test.getTestMethod() + test.getDisplayName()).hashCode());
     List<Change> changes =
         List.of(
@@ -128,6 +130,41 @@ class InstancesResourceTest {
     second.then().statusCode(200).header("ETag", first.header("ETag"));
     assertEquals((String) first.path("session"), second.path("session"));
     list("").header("ETag", etag);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "cart, web-1.example.org:cart:8080",
+    "providers:com.acme.Api$CartService:1.0.0:eu, 10.0.0.1:20880",
+    "providers:com.acme.CartService::, c1",
+    "SHOP@@cart, 10.0.0.1#8080#DEFAULT#SHOP@@cart"
+  })
+  void acceptsIdentifiersOfOtherRegistries(String service, String id) {
+    String path = services + "/" + service;
+    String instance = path + "/instances/" + URLEncoder.encode(id, StandardCharsets.UTF_8);
+    json("{\"address\":\"my_app_1\",\"port\":80,\"weight\":2.0}")
+        .put(instance)
+        .then()
+        .statusCode(201);
+    json("").put(instance + "/lease").then().statusCode(200);
+    given()
+        .get(path + "/instances")
+        .then()
+        .body("service", equalTo(service))
+        .body("instances[0].id", equalTo(id))
+        .body("instances[0].weight", equalTo(2));
+    json("{\"weights\":[{\"where\":\"address=my_app_1\",\"weight\":3.0}]}")
+        .put(path + "/weights")
+        .then()
+        .body("weights[0].weight", equalTo(3));
+    given()
+        .queryParams("namespace", namespace, "service", service)
+        .get("/api/v1/prometheus/sd")
+        .then()
+        .body("[0].targets[0]", equalTo("my_app_1:80"))
+        .body("[0].labels.__meta_muster_id", equalTo(id));
+    json("").put(instance + "/drain").then().body("draining", equalTo(true));
+    json("").delete(instance).then().statusCode(200);
   }
 
   @Test
@@ -319,6 +356,8 @@ class InstancesResourceTest {
         "{\"address\":\"h\",\"port\":1,\"ttlSeconds\":9223372036854775807} | 400 | limit-exceeded",
         "{\"address\":\"h\",\"port\":1,\"ttlSeconds\":-9223372036854775808} | 400 | limit-exceeded",
         "{\"address\":\"h\",\"port\":1,\"weight\":10001} | 400 | limit-exceeded",
+        "{\"address\":\"h\",\"port\":1,\"weight\":0.5} | 400 | invalid-field",
+        "{\"address\":\"h\",\"port\":1,\"weight\":\"1\"} | 400 | invalid-field",
         "{\"address\":\"h\",\"port\":1,\"tags\":[null]} | 400 | invalid-field",
         "{\"address\":\"h\",\"port\":1,\"tags\":[\"\"]} | 400 | limit-exceeded",
         "{\"address\":\"h\",\"port\":1,\"tags\":\"x\"} | 400 | invalid-field",
@@ -365,7 +404,7 @@ class InstancesResourceTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {".x", "-x", "%C3%A4", "a%20b", "a:b"})
+  @ValueSource(strings = {".x", "-x", "%C3%A4", "a%20b", "a%22b"})
   void refusesNames(String name) {
     problem(json(BODY).put(instances + "/" + name), 400, "invalid-name")
         .body("field", equalTo("id"));

@@ -315,7 +315,7 @@ class SelectionTest extends WaitingRequests {
         "?client=x | goes with 'subset'",
         "?subset=0&client=x | subset",
         "?form=json | compact",
-        "?form=compact&limit=2 | no pages"
+        "?form=compact&limit=2 | cannot be combined"
       })
   void saysWhatIsWrong(String query, String what) {
     given()

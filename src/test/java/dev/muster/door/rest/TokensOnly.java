@@ -9,6 +9,8 @@ public class TokensOnly implements QuarkusTestProfile {
   @Override
   public Map<String, String> getConfigOverrides() {
     return Map.of(
+        "muster.checks.allow",
+        "127.0.0.1",
         "muster.access.tokens-on-loopback",
         "true",
         "muster.data.dir",

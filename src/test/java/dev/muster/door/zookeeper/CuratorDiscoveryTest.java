@@ -380,4 +380,21 @@ class CuratorDiscoveryTest {
       }
     }
   }
+
+  @Test
+  void acceptsDubboIdentifiers() throws Exception {
+    InstanceKey key = new InstanceKey("shop", "providers:com.acme.Cart::", "my_app_1:20880");
+    ServiceInstance<Payload> instance =
+        ServiceInstance.<Payload>builder()
+            .name(key.service())
+            .id(key.id())
+            .address("my_app_1")
+            .port(20880)
+            .build();
+    curators.registerService(instance);
+    assertEquals(instance, curators.queryForInstance(key.service(), key.id()));
+    assertEquals(
+        "my_app_1",
+        StoredInstance.decode(door.ledger.local().tree().find(key.path()).data()).address());
+  }
 }
