@@ -36,7 +36,7 @@ export function refusalOf(problem: unknown, { by }: Audience): Refusal | undefin
   return {
     of: name === "where" && by !== "where" ? "where" : "value",
     // It is told at the field, which has another name here.
-    why: problem.message.replace(/^the (?:field|parameter) '[^']*' /, ""),
+    why: problem.message.replace(/^the (?:field|parameter) '[^']*' /i, ""),
   };
 }
 

@@ -83,29 +83,32 @@ public record Audience(
   public Verdict judge(Asker asker, long seed) {
     String client = asker.client;
     if (client != null && clients.contains(client)) {
-      return new Verdict(true, "it is named");
+      return new Verdict(true, "The client is targeted by name.");
     }
     for (AddressRange range : addresses) {
       if (contains(range, asker.address)) {
-        return new Verdict(true, "its address " + asker.address + " is of " + range);
+        return new Verdict(
+            true, "The client's address " + asker.address + " is in the range " + range + ".");
       }
     }
     if (percent == 0) {
-      return new Verdict(false, "it is not among those who are named");
+      return new Verdict(false, "The client is not targeted by name or address.");
     }
     if (!where.matches(Labels.of(asker.labels))) {
-      return new Verdict(false, "its labels do not meet " + where);
+      return new Verdict(false, "The client's labels do not match the selector '" + where + "'.");
     }
     if (percent == ALL) {
-      return new Verdict(true, "all whom the rollout picks are given it");
+      return new Verdict(true, "The rollout includes all matching clients.");
     }
     if (client == null) {
-      return new Verdict(false, "it says no name, and so has no place in a share");
+      return new Verdict(
+          false, "The client sent no name, so a percentage rollout cannot include it.");
     }
     int place = place(client, seed);
     return new Verdict(
         place < percent,
-        "its place is %d of 0 to 99, and those below %d are given it".formatted(place, percent));
+        "The client is in bucket %d (0 to 99). The rollout includes buckets below %d."
+            .formatted(place, percent));
   }
 
   private static boolean contains(AddressRange range, String address) {

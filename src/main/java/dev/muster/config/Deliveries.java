@@ -164,8 +164,8 @@ public final class Deliveries {
     long current = present.stat().modifiedRevision();
     return new Outcome.Refused(
         Outcome.Reason.UNKNOWN_RELEASE,
-        ("'%s' never had revision %d, and has %d now: send the ETag of the content that the client"
-                + " was given, without the quotes")
+        ("Item '%s' never had revision %d; its current revision is %d. Send the ETag of the"
+                + " content that the client received, without the quotes.")
             .formatted(item, revision, current),
         current);
   }

@@ -49,7 +49,8 @@ public final class DeliveryNotes implements AutoCloseable {
   }
 
   /** In place of a client's reason. */
-  private static final String WITHHELD = "the reason is not kept, for it may quote a secret";
+  private static final String WITHHELD =
+      "The reason is not stored because it may contain a secret.";
 
   private final Ledger ledger;
   private final String node;
@@ -247,7 +248,7 @@ public final class DeliveryNotes implements AutoCloseable {
       writeWithin(about, SAID_MILLIS);
     } else {
       told.completeExceptionally(
-          notDone("this node has too much to write, or stops: say it again"));
+          notDone("This node is overloaded or shutting down. Send the report again."));
     }
     return told;
   }
@@ -301,7 +302,7 @@ public final class DeliveryNotes implements AutoCloseable {
     }
     for (Line line : left) {
       if (line.told != null) {
-        line.told.completeExceptionally(notDone("this node stops"));
+        line.told.completeExceptionally(notDone("This node is shutting down."));
       }
     }
   }

@@ -51,7 +51,7 @@ final class DeliveryPages {
     if (taken.isEmpty()) {
       return Writes.refuse(
           Outcome.Reason.DATA_BUDGET,
-          "what is known of deliveries weighs as much as it may: a day later it is less");
+          "The storage quota for delivery records is used up. Records expire after a day.");
     }
     List<Change> changes = new ArrayList<>();
     changes.add(new Change.Ensure(path, Life.container()));

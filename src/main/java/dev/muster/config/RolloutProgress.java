@@ -116,7 +116,7 @@ public final class RolloutProgress implements Duty {
         next == null ? null : ChangeRule.refusal(state, namespace, rollout.plan());
     if (failures.size() > rollout.plan().failuresMax()) {
       String why =
-          "%d could not apply it. %s: %s"
+          "%d client(s) failed to apply the new content. %s: %s"
               .formatted(failures.size(), failures.get(0).client(), failures.get(0).failure());
       propose(
           path,

@@ -66,7 +66,11 @@ public record RolloutSteps(List<Step> steps) {
         steps.add(step(parts[i], before, i == parts.length - 1));
       }
       if (steps.get(0).percent == PUBLISHED) {
-        throw new IllegalArgumentException("what is for all at first is simply published: " + text);
+        throw new IllegalArgumentException(
+            "The first step of \""
+                + text
+                + "\" must be below 100 percent. To reach all clients at once, publish the item"
+                + " instead.");
       }
     }
     return new RolloutSteps(steps);
@@ -76,19 +80,22 @@ public record RolloutSteps(List<Step> steps) {
     Matcher parts = STEP.matcher(text);
     if (!parts.matches()) {
       throw new IllegalArgumentException(
-          "steps are shares in percent with the time until the next, as in 5:10m,25:1h,100: "
-              + text);
+          "Step \""
+              + text
+              + "\" is malformed. Use percentages with durations, for example `5:10m,25:1h,100`.");
     }
     int percent = Integer.parseInt(parts.group(1));
     if (percent <= before || percent > PUBLISHED) {
       throw new IllegalArgumentException(
-          "each step is for more than the one before, and for 100 percent at most: " + text);
+          "Step \""
+              + text
+              + "\" must have a higher percentage than the previous step, and at most 100.");
     }
     if ((parts.group(2) == null) != isLast) {
       throw new IllegalArgumentException(
           isLast
-              ? "nothing comes after the last step: it has no time: " + text
-              : "a step before others has a time, such as 10m: " + text);
+              ? "Step \"" + text + "\" is the last step and must not have a duration."
+              : "Step \"" + text + "\" needs a duration, for example `" + percent + ":10m`.");
     }
     long waitMillis = isLast ? 0 : Long.parseLong(parts.group(2)) * unit(parts.group(3));
     if (!isLast) {

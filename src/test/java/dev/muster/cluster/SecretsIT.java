@@ -218,7 +218,7 @@ class SecretsIT {
     Await.until(
         Duration.ofSeconds(60),
         () -> "it is halted",
-        () -> as(admin, SHOP + "/rollouts/db.yaml").text().contains("the reason is not kept"));
+        () -> as(admin, SHOP + "/rollouts/db.yaml").text().contains("The reason is not stored"));
   }
 
   private EventStream stream(String token, String path) throws IOException {

@@ -62,6 +62,7 @@ class AudienceTest {
   @Test
   void aShareIsOfThoseWithNames() {
     Audience.Verdict verdict = share(99).judge(new Asker(null, "10.0.0.1", Map.of()), 1);
-    assertEquals("it says no name, and so has no place in a share", verdict.why());
+    assertEquals(
+        "The client sent no name, so a percentage rollout cannot include it.", verdict.why());
   }
 }

@@ -204,7 +204,7 @@ class RolloutProgressTest {
     deliveries.said("n", "x", "b", revision, "no\nport").join();
     pass(0);
     assertEquals(Pace.HALTED, rollout().plan().pace());
-    assertEquals("2 could not apply it. a: no port", rollout().plan().why());
+    assertEquals("2 client(s) failed to apply the new content. a: no port", rollout().plan().why());
     assertEquals(0, Rollouts.revision(ledger.local(), Configs.path("n", "x")));
     pass(100 * MINUTE);
     assertEquals("1", content());

@@ -98,9 +98,9 @@ final class ApiAnswers {
           Map.entry("deleteNode", "NodeDeleted"));
 
   private static final String OF_LEASES =
-      "`kept` (`session`, `ttlSeconds`) as it begins; `moved` (`session`): another stream has taken"
-          + " over; `ended` (`session`): the session is over; `problem` (as of an error). Comments"
-          + " while there is nothing to tell.";
+      "`kept` (`session`, `ttlSeconds`): the stream has started; `moved` (`session`): another"
+          + " stream has taken over; `ended` (`session`): the session has ended; `problem`: an"
+          + " error body. An idle stream sends keep-alive comments.";
 
   /** What the streams tell, by operation. */
   private static final Map<String, String> EVENTS =
@@ -116,16 +116,17 @@ final class ApiAnswers {
           "listServices", "`created`, `deleted` (`name`, `revision`)",
           "listInstances",
               "`created`, `changed` (an `Instance`), `deleted` (`id`, `revision`), `service`"
-                  + " (`revision`): what is set for it has changed",
+                  + " (`revision`): the service settings changed",
           "getGroup", "`joined`, `changed` (a `GroupMember`), `left` (`id`, `revision`)",
           "readNode",
-              "`created`, `changed`, `attributes`, `deleted` (`path`, `revision`, `kind`; `version`"
-                  + " and `bytes` of what is there)");
+              "`created`, `changed`, `attributes`, `deleted` (`path`, `revision`, `kind`; also"
+                  + " `version` and `bytes` if the node exists)");
 
   private static final String OF_CHANGES =
-      ". And `bookmark` (`revision`): seen up to here; `reset` (`oldest`): changes are no longer"
-          + " all known, read again; `problem` (as of an error), then the end. The id of an event"
-          + " is its revision: resume by it.";
+      ". Also `bookmark` (`revision`): all changes up to this revision were sent; `reset`"
+          + " (`oldest`): the change history was compacted, so read the resource again;"
+          + " `problem`: an error body, after which the stream ends. Each event's id is its"
+          + " revision; use it to resume.";
 
   private static final Set<String> LEASE_STREAMS = Set.of("streamLease", "streamSession");
 
@@ -261,7 +262,8 @@ final class ApiAnswers {
       }
     }
     find(components, NamespacesResource.History.class)
-        .addProperty("days", ApiSchemas.nullable(ApiSchemas.whole()).description("null: for ever"))
+        .addProperty(
+            "days", ApiSchemas.nullable(ApiSchemas.whole()).description("Null means unlimited"))
         .required(List.of("releasesMax", "days", "deletedDays"));
     ApiSchemas.find(components, "Service") // whose settings are unwrapped
         .required(
@@ -288,7 +290,7 @@ final class ApiAnswers {
         return schema;
       }
     }
-    throw new IllegalStateException("ApiAnswers: no schema of " + type);
+    throw new IllegalStateException("ApiAnswers has no schema for " + type);
   }
 
   private static String field(RecordComponent component) {
@@ -326,7 +328,7 @@ final class ApiAnswers {
     for (Map.Entry<String, MediaType> type : contents(answer).entrySet()) {
       Schema schema = type.getValue().getSchema();
       if (schema == null || (schema.getRef() != null && schema.getRef().endsWith("/Answer"))) {
-        throw new IllegalStateException("ApiAnswers does not know what " + id + " answers");
+        throw new IllegalStateException("ApiAnswers has no response schema for " + id);
       }
     }
   }
@@ -334,7 +336,7 @@ final class ApiAnswers {
   private static Map<String, MediaType> contents(APIResponse answer) {
     Content content = answer.getContent();
     if (content == null || content.getMediaTypes().isEmpty()) {
-      throw new IllegalStateException("An answer without content: " + answer.getDescription());
+      throw new IllegalStateException("The response has no content: " + answer.getDescription());
     }
     return content.getMediaTypes();
   }
@@ -349,14 +351,14 @@ final class ApiAnswers {
           content(
               Answer.JSON,
               oneOf(ref("InstancePage"), ref("CompactInstances"))
-                  .description("A page; compact with `form=compact`"));
+                  .description("A page of instances, or the compact list with `form=compact`"));
       case "prometheusTargets" -> content(Answer.JSON, list(ref("PrometheusTarget")));
       case "getEffective" ->
           content(
                   Answer.JSON,
                   oneOf(
                       ref("Configuration"),
-                      texts().description("With `as=flat`: the values by their keys")))
+                      texts().description("With `as=flat`: a map of keys to values")))
               .addMediaType(Format.PROPERTIES.contentType(), media(text()))
               .addMediaType(Format.YAML.contentType(), media(text()));
       case "readNode" ->
@@ -365,7 +367,9 @@ final class ApiAnswers {
                   Answer.JSON,
                   media(
                       oneOf(ref("NodeStat"), ref("NodeChildren"))
-                          .description("With `stat=true`, with `children=true`")));
+                          .description(
+                              "Node metadata with `stat=true`, or child nodes with"
+                                  + " `children=true`")));
       default -> null;
     };
   }

@@ -168,7 +168,8 @@ final class ApiBodies {
     new Body(components, "HistoryBody")
         .has("releasesMax", whole(1, ConfigLimits.RELEASES_KEPT_MAX))
         .has(
-            "days", nullable(whole(1, ConfigLimits.HISTORY_DAYS_MAX)).description("null: for ever"))
+            "days",
+            nullable(whole(1, ConfigLimits.HISTORY_DAYS_MAX)).description("Null means unlimited"))
         .has("deletedDays", whole(1, ConfigLimits.HISTORY_DAYS_MAX));
     new Body(components, "MetadataBody")
         .has("owner", text(ConfigLimits.OWNER_BYTES_MAX))
@@ -207,7 +208,9 @@ final class ApiBodies {
             maybe("path", text(CheckLimits.PATH_BYTES_MAX)),
             maybe("method", word(CheckSpec.Http.METHODS.stream().sorted().toArray(String[]::new))),
             maybe("headers", texts().maxProperties(CheckLimits.HEADERS_MAX)),
-            maybe("expectedStatus", text().description("Such as `200-299,304`")),
+            maybe(
+                "expectedStatus",
+                text().description("Accepted status codes, for example `200-299,304`")),
             maybe("bodyContains", text(CheckLimits.BODY_CONTAINS_BYTES_MAX)),
             maybe("tls", ref("CheckTls"))));
     components.addSchema("TcpCheck", check("tcp"));
@@ -223,7 +226,7 @@ final class ApiBodies {
                 maybe("verify", flag()),
                 maybe("serverName", text(CheckLimits.SERVER_NAME_LENGTH_MAX)),
                 maybe("ca", text(CheckLimits.CA_BYTES_MAX).description("PEM")))
-            .description("Of an HTTP check, only with the scheme https"));
+            .description("TLS settings. An HTTP check accepts them only with the https scheme"));
     components.addSchema(
         "Check",
         oneOf(ref("HttpCheck"), ref("TcpCheck"), ref("GrpcCheck"))
@@ -245,7 +248,7 @@ final class ApiBodies {
         maybe(
             "port",
             oneOf(port(), text())
-                .description("A number, or the name of one of the instance's ports")));
+                .description("A port number, or the name of one of the instance's ports")));
     fields.add(
         maybe(
             "intervalSeconds",

@@ -50,31 +50,32 @@ public class ApiDocument implements OASFilter {
       new TreeMap<>( // in one order, so that the document is the same each time
           Map.ofEntries(
               Map.entry(
-                  "Unauthorized", "This node lets in who shows a token; none, or not a valid one"),
+                  "Unauthorized",
+                  "Authentication is required, and the token is missing or invalid"),
               Map.entry("BadRequest", "Malformed request: path, parameter, header, body or limit"),
               Map.entry(
                   "Forbidden",
-                  "The token's roles do not give this; or another secret than the session's, or a"
-                      + " path that is not written here"),
-              Map.entry("NotFound", "It does not exist"),
-              Map.entry("Conflict", "It is not in the state that this needs"),
-              Map.entry("Gone", "Changes since that revision are no longer all known"),
-              Map.entry("PreconditionFailed", "Another revision than demanded"),
-              Map.entry("TooSlow", "The body did not come in time"),
-              Map.entry("TooLarge", "The body passes its limit"),
-              Map.entry("UnsupportedMediaType", "The body's Content-Type is not taken here"),
+                  "Permission denied, wrong session secret, or a write to a protected path"),
+              Map.entry("NotFound", "The resource does not exist"),
+              Map.entry("Conflict", "The request conflicts with the current state of the resource"),
+              Map.entry("Gone", "The change history for the requested revision was compacted"),
               Map.entry(
-                  "Unprocessable", "The content is not what it has to be; `problems` says where"),
+                  "PreconditionFailed", "A precondition failed, for example the expected revision"),
+              Map.entry("TooSlow", "The request body did not arrive in time"),
+              Map.entry("TooLarge", "The request body exceeds the size limit"),
+              Map.entry(
+                  "UnsupportedMediaType", "The Content-Type of the request body is not supported"),
+              Map.entry("Unprocessable", "The content is invalid; `problems` lists the errors"),
               Map.entry(
                   "TooMany",
-                  "Too many requests, or as many waiting requests or objects as allowed"),
+                  "A rate limit, or a limit on waiting requests or objects, was reached"),
               Map.entry("InternalError", "An unexpected error"),
-              Map.entry("DataBudget", "The cluster's data budget is used up"),
+              Map.entry("DataBudget", "The cluster's storage quota is used up"),
               Map.entry(
                   "Unavailable",
-                  "No quorum, or a revision not reached in time; for writes, `outcome` tells"
-                      + " whether it certainly did not happen (`not-done`) or may have"
-                      + " (`unknown`)")));
+                  "The cluster has no quorum, or the node did not reach a revision in time. For"
+                      + " writes, `outcome` is `not-done` (not applied) or `unknown` (possibly"
+                      + " applied)")));
 
   @Override
   public void filterOpenAPI(OpenAPI document) {
@@ -157,7 +158,7 @@ public class ApiDocument implements OASFilter {
   private static Operation head(Operation get) {
     APIResponse found =
         OASFactory.createAPIResponse()
-            .description("It exists; the headers that a GET would have")
+            .description("The resource exists. The headers are the same as for GET")
             .addHeader("Muster-Revision", header("Muster-Revision"))
             .addHeader("ETag", header("ETag"));
     APIResponses answers = OASFactory.createAPIResponses();
@@ -166,7 +167,7 @@ public class ApiDocument implements OASFilter {
     answers.addAPIResponse("200", found);
     return OASFactory.createOperation()
         .operationId(get.getOperationId() + "Head")
-        .summary("As the GET, without its content")
+        .summary("Returns the headers of the GET response without the body")
         .tags(get.getTags())
         .parameters(
             get.getParameters().stream()
@@ -200,33 +201,35 @@ public class ApiDocument implements OASFilter {
     components.addResponse(
         "NotModified",
         OASFactory.createAPIResponse()
-            .description("The client has it already; of a long poll, nothing changed in time")
+            .description("Not modified. For a long poll, nothing changed before the timeout")
             .addHeader("ETag", header("ETag"))
             .addHeader("Muster-Revision", header("Muster-Revision")));
     components.addHeader(
         "Muster-Revision",
         OASFactory.createHeader()
-            .description("The revision of the state that the answer was made from")
+            .description("The store revision that the response reflects")
             .schema(integer(null)));
     components.addHeader(
         "ETag",
         OASFactory.createHeader()
-            .description("The revision that last modified it, in quotes; for If-Match and the like")
+            .description(
+                "The revision that last modified the resource, in quotes. Use it in If-Match or"
+                    + " If-None-Match")
             .schema(OASFactory.createSchema().addType(Schema.SchemaType.STRING)));
     components.addParameter(
-        "namespace", pathParameter("namespace", "A namespace's name: " + Namespaces.NAME_RULE));
+        "namespace", pathParameter("namespace", "The namespace name: " + Namespaces.NAME_RULE));
     components.addParameter(
         "item",
         pathParameter(
-            "item", "A hierarchical name; slashes separate segments and are sent as they are"));
-    query(components, "limit", "How many at most", integer(RestLimits.PAGE_ITEMS_MAX));
-    query(components, "cursor", "`next` of the page before", string());
-    query(components, "from", "A stream begins after this revision", integer(null));
+            "item", "A hierarchical name. Slashes separate segments and must not be encoded"));
+    query(components, "limit", "The maximum number of results", integer(RestLimits.PAGE_ITEMS_MAX));
+    query(components, "cursor", "The `next` value of the previous page", string());
+    query(components, "from", "Starts the stream after this revision", integer(null));
     query(
         components,
         "consistency",
-        "`local` (default): what this node has applied; `linearizable`: all that was acknowledged"
-            + " anywhere before",
+        "`local` (default) reads this node's state; `linearizable` includes every write already"
+            + " acknowledged by any node",
         string().enumeration(List.of("local", "linearizable")));
     ApiParameters.describe(components);
     describeWriteHeaders(components);
@@ -234,22 +237,26 @@ public class ApiDocument implements OASFilter {
         components,
         "minRevision",
         Headers.MIN_REVISION,
-        "This node answers once it has applied this revision",
+        "Delays the response until this node has applied the given revision",
         integer(null));
     headerParameter(
         components,
         "clientName",
         Subscriptions.CLIENT,
-        "The name of the client, which no other has: it is shown to whoever asks who follows"
-            + " something, and whoever drains an instance waits for it",
+        "A unique client name. It appears in subscriber lists, and draining an instance waits"
+            + " for named clients",
         string());
     headerParameter(
-        components, "ifNoneMatch", "If-None-Match", "The entity tag that the client has", string());
+        components,
+        "ifNoneMatch",
+        "If-None-Match",
+        "The ETag of the client's cached copy",
+        string());
     headerParameter(
         components,
         "prefer",
         "Prefer",
-        "`wait=30`: a long poll, of a GET with If-None-Match; at most "
+        "`wait=30` turns a GET with If-None-Match into a long poll of at most "
             + RestLimits.WAIT_SECONDS_MAX
             + " seconds",
         string());
@@ -260,25 +267,27 @@ public class ApiDocument implements OASFilter {
         components,
         "ifMatch",
         "If-Match",
-        "`\"17\"`: only if revision 17 modified it last; `*`: only if it exists",
+        "`\"17\"` requires that revision 17 last modified the resource; `*` requires that the"
+            + " resource exists",
         string());
     headerParameter(
         components,
         "ifAbsent",
         "If-None-Match",
-        "`*`: only if it does not exist; not together with If-Match",
+        "`*` requires that the resource does not exist. Cannot be combined with If-Match",
         string().enumeration(List.of("*")));
     headerParameter(
         components,
         "lastEventId",
         Headers.LAST_EVENT_ID,
-        "Of a stream, as `from`, which it overrides: the id of the last event that was seen",
+        "The id of the last event received, to resume a stream. Overrides `from`",
         integer(null));
     headerParameter(
         components,
         "fence",
         Fencing.HEADER,
-        "Only while whoever got this token holds the lock: `orders=4711`; several with commas",
+        "Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only"
+            + " while each lock is held with its token",
         string());
     headerParameter(
         components,
@@ -290,7 +299,7 @@ public class ApiDocument implements OASFilter {
         components,
         "sessionSecretIfBound",
         SessionSecrets.HEADER,
-        "The secret of the session that it shall belong to; needed if one is named",
+        "The secret of the owning session. Required if the request names a session",
         string());
     components.addParameter(
         "sessionSecret",
@@ -298,7 +307,7 @@ public class ApiDocument implements OASFilter {
             .name(SessionSecrets.HEADER)
             .in(Parameter.In.HEADER)
             .required(true)
-            .description("The session's secret, shown when it was opened")
+            .description("The secret returned when the session was created")
             .schema(string()));
   }
 

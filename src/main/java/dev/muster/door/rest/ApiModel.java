@@ -93,7 +93,7 @@ final class ApiModel {
     fields.add(maybe("ttlSeconds", number()));
     fields.add(field("health", health()));
     fields.add(
-        maybe("reason", text().description("Why it does not pass, as the worst component told")));
+        maybe("reason", text().description("The reason reported by the least healthy component")));
     fields.add(maybe("kept", flag()));
     fields.add(maybe("keptBy", word("service", "zone")));
     fields.add(maybe("draining", flag()));
@@ -144,8 +144,14 @@ final class ApiModel {
             maybe("description", text()),
             field("instances", whole()),
             field("passing", whole()),
-            maybe("kept", whole().description("How many of them only pass for they are protected")),
-            maybe("drained", whole().description("How many are drained or in maintenance")),
+            maybe(
+                "kept",
+                whole()
+                    .description(
+                        "The number of instances that pass only because of mass-failure protection")),
+            maybe(
+                "drained",
+                whole().description("The number of instances that are drained or in maintenance")),
             maybe("protected", ref("Protection")),
             field("revision", whole()));
     components.addSchema("ServiceLine", object(line));
@@ -161,7 +167,7 @@ final class ApiModel {
   private static Schema servicePage(String line) {
     return object(
         field("services", list(ref(line))),
-        field("total", whole().description("How many there are, whichever are picked")),
+        field("total", whole().description("The total count before filtering")),
         maybe("next", text()));
   }
 
@@ -240,7 +246,8 @@ final class ApiModel {
         object(
             field("id", text()),
             field("session", text()),
-            field("data", OASFactory.createSchema().description("Any JSON, as it was sent")),
+            field(
+                "data", OASFactory.createSchema().description("Any JSON, returned as it was sent")),
             field("joinedMillis", whole()),
             field("joinedRevision", whole()),
             field("revision", whole())));
@@ -313,26 +320,29 @@ final class ApiModel {
     components.addSchema(
         "AuditRecord",
         object(
-            field("node", text().description("That it was asked of")),
-            field("number", whole().description("Of the node's records, from 1 on")),
+            field("node", text().description("The node that received the request")),
+            field(
+                "number",
+                whole().description("The sequence number in the node's audit log, starting at 1")),
             field("at", text()),
             maybe(
                 "who",
                 text()
                     .description(
-                        "The name of the token, user, certificate or sign-on; absent if none was"
-                            + " needed")),
+                        "The name of the token, user, certificate or single sign-on identity."
+                            + " Absent if authentication was not required")),
             maybe("kind", word("token", "user", "certificate", "single-sign-on")),
-            maybe("author", text().description("For whom, as the sender says")),
-            maybe("from", text().description("The address that it was asked from")),
-            field("action", text().description("Such as `config.put`")),
-            field("subject", text().description("What it was done to, below `/api/v1/`")),
+            maybe("author", text().description("The author given by the caller (not verified)")),
+            maybe("from", text().description("The caller's address")),
+            field("action", text().description("The action, for example `config.put`")),
+            field("subject", text().description("The target resource, relative to `/api/v1/`")),
             field("outcome", word("done", "refused", "failed", "unknown")),
-            maybe("code", text().description("Of the problem")),
-            maybe("revision", whole().description("That it made")),
-            maybe("message", text().description("Why, as the sender says")),
+            maybe("code", text().description("The error code")),
+            maybe("revision", whole().description("The revision created by the action")),
+            maybe("message", text().description("The reason given by the caller")),
             field("facts", texts()),
-            field("previous", text().description("The SHA-256 of the line of the record before"))));
+            field(
+                "previous", text().description("The SHA-256 hash of the previous record's line"))));
     components.addSchema(
         "AuditPage",
         object(
@@ -340,7 +350,9 @@ final class ApiModel {
             maybe("next", text()),
             field(
                 "silentNodes",
-                list(text()).description("Those that did not answer: what they have is missing"))));
+                list(text())
+                    .description(
+                        "Nodes that did not respond. Their data is missing from the result"))));
   }
 
   private static void describeCluster(Components components) {
@@ -357,9 +369,9 @@ final class ApiModel {
         object(
             field("node", text()),
             field("version", text()),
-            field("startedMillis", whole().description("When this node's process began")),
+            field("startedMillis", whole().description("The start time of this node's process")),
             field("ready", flag()),
-            field("leader", nullable(text()).description("null: none known")),
+            field("leader", nullable(text()).description("Null if no leader is known")),
             field("term", whole()),
             field("revision", whole()),
             field("commitPosition", whole()),
@@ -370,12 +382,14 @@ final class ApiModel {
             field("sessions", whole()),
             field("dataBytes", whole()),
             field("dataBudgetBytes", whole()),
-            maybe("diskBytes", whole().description("Of the disk with this node's data")),
+            maybe("diskBytes", whole().description("The size of this node's data disk")),
             maybe("diskFreeBytes", whole()),
-            field("quorum", whole().description("How many members must agree")),
+            field("quorum", whole().description("The number of members required for a quorum")),
             field(
                 "failuresTolerated",
-                whole().description("How many more of those in touch may fail")),
+                whole()
+                    .description(
+                        "The number of reachable members that can fail without losing quorum")),
             field("members", list(ref("Member")))));
     components.addSchema(
         "ClusterDigest",
@@ -391,7 +405,11 @@ final class ApiModel {
             field("dataBudgetBytes", whole()),
             field("requestsPerSecond", ref("RequestsPerSecond")),
             field("features", list(text())),
-            field("revision", whole().description("That last set anything; 0: none did"))));
+            field(
+                "revision",
+                whole()
+                    .description(
+                        "The revision that last changed the settings, or 0 if never changed"))));
   }
 
   private static List<Field> plus(List<Field> some, Field... others) {

@@ -14,51 +14,57 @@ final class ApiParameters {
     ApiDocument.query(
         components,
         ConfigProblems.AUTHOR,
-        "Who changes it; kept in its history",
+        "The author of the change, recorded in the history",
         ApiDocument.string());
     ApiDocument.query(
         components,
         ConfigProblems.MESSAGE,
-        "Why it is changed; kept in its history. Of imports and copies, where it comes from if"
-            + " absent",
+        "The reason for the change, recorded in the history. For imports and copies, defaults"
+            + " to the source",
         ApiDocument.string());
     ApiDocument.query(
         components,
         ConfigsResource.PREFIX,
-        "Only items whose names begin so",
+        "Includes only items whose names start with this prefix",
         ApiDocument.string());
     ApiDocument.query(
         components,
         ServiceLists.FAILING,
-        "Only services with instances that do not pass, or that are served in spite of it",
+        "Includes only services with unhealthy instances, even if those are still served",
         flag());
     ApiDocument.query(
         components,
         TransferRequests.MODE,
-        "`mirror` deletes the items that the source lacks; `merge` (default) lets them be",
+        "`mirror` deletes items missing from the source; `merge` (default) keeps them",
         ApiDocument.string().enumeration(List.of("merge", "mirror")));
     ApiDocument.query(
-        components, TransferRequests.DRY_RUN, "Only tells what would be done", flag());
+        components, TransferRequests.DRY_RUN, "Reports the changes without applying them", flag());
     ApiDocument.query(
-        components, TransferRequests.DIFF, "With what changes in each text, as `unified`", flag());
+        components,
+        TransferRequests.DIFF,
+        "Includes a diff of each text item in `unified`",
+        flag());
     ApiDocument.query(
         components,
         DiffResource.CONTEXT,
-        "Equal lines around each change of `unified`; 3 if absent",
+        "The number of context lines around each change in `unified` (default 3)",
         ApiDocument.integer(DiffResource.CONTEXT_LINES_MAX));
     ApiDocument.query(
-        components, DiffResource.ROWS, "With all lines side by side, as `rows`", flag());
+        components,
+        DiffResource.ROWS,
+        "Includes a side-by-side diff of all lines in `rows`",
+        flag());
     ApiDocument.query(
         components,
         EffectiveQuestion.PROFILE,
-        "With commas between; a later one overrides an earlier one",
+        "Comma-separated profiles. Later profiles override earlier ones",
         ApiDocument.string());
     components.addParameter(
         "clientLabels",
         OASFactory.createParameter()
             .name(EffectiveQuestion.LABELS)
             .in(Parameter.In.QUERY)
-            .description("What the client says of itself: `zone=a,tier=gold`")
+            .description("The client's labels, for example `zone=a,tier=gold`")
             .schema(ApiDocument.string()));
     components.addParameter(
         "propertyKey",
@@ -66,35 +72,36 @@ final class ApiParameters {
             .name(PropertiesResource.KEY)
             .in(Parameter.In.QUERY)
             .required(true)
-            .description("Such as `db.url` or `hosts[0]`")
+            .description("The property key, for example `db.url` or `hosts[0]`")
             .schema(ApiDocument.string()));
     ApiDocument.query(
         components,
         EffectiveQuestion.AS,
-        "`json` (default) tells origins; the others are the content alone",
+        "The output format. `json` (default) includes the origin of each value; other formats"
+            + " contain only the content",
         ApiDocument.string().enumeration(List.of("json", "properties", "yaml", "flat")));
     ApiDocument.query(
-        components, EffectiveQuestion.RESOLVE, "`false`: references as they are written", flag());
+        components, EffectiveQuestion.RESOLVE, "`false` leaves references unresolved", flag());
     ApiDocument.query(
         components,
         LeaseStreams.ON_CLOSE,
-        "What becomes of the session when the stream is closed: `expire` (default): its ttl begins;"
-            + " `end`: it ends at once",
+        "The effect of closing the stream: `expire` (default) starts the session's TTL; `end`"
+            + " ends the session immediately",
         ApiDocument.string().enumeration(List.of("expire", "end")));
     ApiDocument.query(
         components,
         SyncRequests.STAY,
-        "Whether the session keeps its place in the queue when the time is up",
+        "Whether the session stays in the queue after the wait times out",
         flag());
     ApiDocument.query(
         components,
         SyncRequests.TOKEN,
-        "Only what was acquired with this token",
+        "Applies only to the claim acquired with this token",
         ApiDocument.integer(null));
     ApiDocument.query(
         components,
         SyncRequests.FORCE,
-        "For operators: without the session's secret, and recorded",
+        "Lets an operator act without the session secret. The action is audited",
         flag());
     describeSelection(components);
   }
@@ -103,14 +110,14 @@ final class ApiParameters {
     ApiDocument.query(
         components,
         SelectionQuery.HEALTH,
-        "`passing`: those that new traffic goes to; `warning`: those that pass with a warning,"
-            + " too. All if absent, with those that are taken out of traffic, except in the"
-            + " compact form",
+        "`passing` returns instances that accept new traffic; `warning` also returns those with"
+            + " a warning. The default is all instances, including those taken out of traffic"
+            + " (except in the compact form)",
         ApiDocument.string().enumeration(List.of("passing", "warning")));
     ApiDocument.query(
         components,
         SelectionQuery.TAG,
-        "A tag, or several with commas between that must all be there",
+        "Comma-separated tags. An instance must have all of them",
         ApiDocument.string());
     ApiDocument.query(
         components,
@@ -121,38 +128,39 @@ final class ApiParameters {
     ApiDocument.query(
         components,
         SelectionQuery.PORT,
-        "Only those with a port of this name, which the compact form tells",
+        "Includes only instances with this named port. The compact form returns that port",
         ApiDocument.string());
     ApiDocument.query(
         components,
         SelectionQuery.ZONE,
-        "The consumer's zone: the nearest come first",
+        "The consumer's zone. The nearest instances are listed first",
         ApiDocument.string());
     ApiDocument.query(
         components,
         SelectionQuery.REGION,
-        "The consumer's region: its other zones are nearer than the rest",
+        "The consumer's region. Its zones are preferred over those in other regions",
         ApiDocument.string());
     ApiDocument.query(
         components,
         SelectionQuery.SPILL_BELOW,
-        "Leaves out what is farther as long as the nearer are at least this many",
+        "Omits more distant instances if at least this many nearer ones are available",
         ApiDocument.integer(RestLimits.PAGE_ITEMS_MAX));
     ApiDocument.query(
         components,
         SelectionQuery.SUBSET,
-        "At most this many, always the same for a `client`; clients spread over all",
+        "Returns a stable subset of at most this many instances per `client`. Subsets are"
+            + " spread across all instances",
         ApiDocument.integer(RestLimits.PAGE_ITEMS_MAX));
     ApiDocument.query(
         components,
         SelectionQuery.CLIENT,
-        "The consumer's name, which its `subset` depends on",
+        "The consumer's name, which determines its `subset`",
         ApiDocument.string());
     ApiDocument.query(
         components,
         InstancesResource.FORM,
-        "`compact`: for each an array of id, address, port, weight and zone, without those that are"
-            + " taken out of traffic; no pages",
+        "`compact` returns each instance as an array of id, address, port, weight and zone. It"
+            + " omits instances taken out of traffic and is not paginated",
         ApiDocument.string().enumeration(List.of(InstancesResource.COMPACT)));
   }
 

@@ -347,7 +347,7 @@ final class ApiTraits {
   static Set<Trait> of(String operationId) {
     Set<Trait> traits = TRAITS.get(operationId);
     if (traits == null) {
-      throw new IllegalStateException("ApiTraits does not know the operation " + operationId);
+      throw new IllegalStateException("ApiTraits has no entry for operation " + operationId);
     }
     return traits;
   }

@@ -18,10 +18,11 @@ public class Failures {
     Problem problem =
         switch (response.getStatus()) {
           case 404, 405 -> notThere(context.request());
-          case 413 -> new Problem(Code.BODY_TOO_LARGE, "the body is too large");
+          case 413 -> new Problem(Code.BODY_TOO_LARGE, "The request body is too large.");
           case 415 ->
               new Problem(
-                  Code.UNSUPPORTED_MEDIA_TYPE, "the resource takes no body of this Content-Type");
+                  Code.UNSUPPORTED_MEDIA_TYPE,
+                  "This resource does not accept the request's Content-Type.");
           default ->
               response.getStatus() < 500
                   ? new Problem(Code.BAD_REQUEST, String.valueOf(failure.getMessage()))
@@ -40,9 +41,11 @@ public class Failures {
   static Problem notThere(HttpServerRequest request) {
     Set<String> allowed = AllowedMethods.at(String.valueOf(request.path()));
     if (allowed.isEmpty()) {
-      return new Problem(Code.NOT_FOUND, "there is no such resource; see /q/openapi");
+      return new Problem(
+          Code.NOT_FOUND, "No such resource. See /q/openapi for the available routes.");
     }
-    return new Problem(Code.METHOD_NOT_ALLOWED, "the resource does not have this method")
+    return new Problem(
+            Code.METHOD_NOT_ALLOWED, "This resource does not support the request method.")
         .with("allowed", allowed)
         .header(HttpHeaders.ALLOW, String.join(", ", allowed));
   }

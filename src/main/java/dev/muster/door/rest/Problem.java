@@ -28,6 +28,11 @@ public final class Problem extends RuntimeException {
     this.status = code.status();
   }
 
+  /** Adds a full stop, unless the text ends with a nested message that already has one. */
+  static String sentence(String text) {
+    return text.endsWith(".") ? text : text + ".";
+  }
+
   /** With a further member in the body. */
   public Problem with(String member, Object value) {
     members.put(member, value);

@@ -90,8 +90,10 @@ public final class Problems {
       return ofService;
     }
     String id = UUID.randomUUID().toString();
-    LOG.errorf(error, "Unexpected failure of a request, id %s", id);
-    return new Problem(Code.INTERNAL_ERROR, "an unexpected error; its id is in this node's log")
+    LOG.errorf(error, "Request failed unexpectedly, error id %s", id);
+    return new Problem(
+            Code.INTERNAL_ERROR,
+            "An unexpected error occurred. Search this node's log for the error id.")
         .with("id", id);
   }
 

@@ -63,13 +63,15 @@ public final class Query {
         throw new Problem(
                 Code.UNKNOWN_PARAMETER,
                 known.isEmpty()
-                    ? "this resource takes no query parameters"
-                    : "known parameters are " + String.join(", ", new TreeSet<>(known)))
+                    ? "This resource accepts no query parameters."
+                    : "Unknown query parameter. Supported parameters: "
+                        + String.join(", ", new TreeSet<>(known))
+                        + ".")
             .with("parameter", printable(name));
       }
       if (values.put(name, equals < 0 ? "" : decode(pair.substring(equals + 1))) != null) {
         throw new Problem(
-                Code.REPEATED_PARAMETER, "the parameter '" + name + "' was sent more than once")
+                Code.REPEATED_PARAMETER, "The parameter '" + name + "' was sent more than once.")
             .with("parameter", name);
       }
     }
@@ -125,7 +127,7 @@ public final class Query {
     if (value.isEmpty() || value.equals("true")) {
       return true;
     }
-    throw invalid(name, "is true or false");
+    throw invalid(name, "must be true or false");
   }
 
   /** A whole number within bounds, both included. */
@@ -136,7 +138,7 @@ public final class Query {
     }
     long number = Numbers.whole(value);
     if (number < min || number > max) {
-      throw invalid(name, "is a whole number from " + min + " to " + max);
+      throw invalid(name, "must be an integer from " + min + " to " + max);
     }
     return number;
   }
@@ -146,7 +148,7 @@ public final class Query {
     try {
       return OffsetDateTime.parse(text(name, "")).toInstant().toEpochMilli();
     } catch (DateTimeException | ArithmeticException malformed) {
-      throw invalid(name, "is a time with its offset, such as 2027-01-31T06:00:00Z");
+      throw invalid(name, "must be a timestamp with an offset, for example 2027-01-31T06:00:00Z");
     }
   }
 
@@ -156,7 +158,8 @@ public final class Query {
   }
 
   static Problem invalid(String name, String what) {
-    return new Problem(Code.INVALID_PARAMETER, "the parameter '" + name + "' " + what)
+    return new Problem(
+            Code.INVALID_PARAMETER, Problem.sentence("The parameter '" + name + "' " + what))
         .with("parameter", name);
   }
 
@@ -192,7 +195,8 @@ public final class Query {
 
   private static Problem malformed() {
     return new Problem(
-        Code.INVALID_PARAMETER, "the query is not percent-encoded UTF-8; '%' itself is %25");
+        Code.INVALID_PARAMETER,
+        "The query string must be percent-encoded UTF-8. Encode '%' as %25.");
   }
 
   private static String printable(String name) {

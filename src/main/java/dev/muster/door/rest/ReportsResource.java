@@ -63,40 +63,40 @@ public class ReportsResource {
   @PUT
   @Operation(
       operationId = "putReport",
-      summary = "Says that a client has applied an item, or could not",
+      summary = "Reports whether a client applied an item",
       description =
-          "The client is the one that `"
+          "The `"
               + Subscriptions.CLIENT
-              + "` names. What it says next of the same revision takes the place of this; a day"
-              + " later it is forgotten.")
+              + "` header identifies the client. A later report for the same revision replaces"
+              + " this one. Reports expire after a day.")
   @Parameter(
       name = REVISION,
       in = ParameterIn.QUERY,
       required = true,
-      description = "Of the content: its `ETag`, without the quotes",
+      description = "The revision of the content: its `ETag` without the quotes",
       schema = @Schema(type = SchemaType.INTEGER, format = "int64", minimum = "1"))
   @Parameter(
       name = FAILED,
       in = ParameterIn.QUERY,
-      description = "Why it could not be applied. Absent: it was",
+      description = "The reason the content could not be applied. Omit it to report success",
       schema = @Schema(type = SchemaType.STRING))
   @APIResponse(
       responseCode = "200",
-      description = "It is known",
+      description = "The report was recorded",
       content = @Content(schema = @Schema(implementation = ReportKept.class)))
   public Uni<Answer> put(@Context RoutingContext context) {
     Query query = Query.of(context, PUT_PARAMETERS);
     Named name = Named.of(context);
     Configs.path(name.namespace(), name.item()); // what is no path is refused
     if (query.text(REVISION) == null) {
-      throw Query.invalid(REVISION, "says which content is meant: its ETag without the quotes");
+      throw Query.invalid(REVISION, "is required. Send the content's ETag without the quotes");
     }
     long revision = query.number(REVISION, 0, 1, Long.MAX_VALUE);
     String client = Subscriptions.client(context);
     if (client == null) {
       throw new Problem(
               Code.INVALID_HEADER,
-              "the header " + Subscriptions.CLIENT + " has to say which client this is")
+              "The " + Subscriptions.CLIENT + " header is required to identify the client.")
           .with("header", Subscriptions.CLIENT);
     }
     return Uni.createFrom()
@@ -200,32 +200,34 @@ public class ReportsResource {
   @GET
   @Operation(
       operationId = "listReports",
-      summary = "Lists who was given which revision of an item, and what came of it; long-polls",
+      summary = "Lists the delivery status of an item per client (supports long polling)",
       description =
-          "Clients that name themselves with `"
+          "Lists clients that identified themselves with `"
               + Subscriptions.CLIENT
-              + "`, in the order of their names, for a day after they were heard of, whether they"
-              + " are still there or not. Who waits for the item now is told by its listeners.")
+              + "` in the last day, sorted by name, including disconnected ones. For the clients"
+              + " currently watching the item, list its listeners.")
   @Parameter(
       name = REVISION,
       in = ParameterIn.QUERY,
-      description = "Only those who were given this one",
+      description = "Includes only clients that received this revision",
       schema = @Schema(type = SchemaType.INTEGER, format = "int64"))
   @Parameter(
       name = FAILED,
       in = ParameterIn.QUERY,
-      description = "Only those who could not apply what they were given last, or that revision",
+      description =
+          "Includes only clients that failed to apply their latest revision, or the given"
+              + " `revision`",
       schema = @Schema(type = SchemaType.BOOLEAN))
   @Parameter(
       name = BEHIND,
       in = ParameterIn.QUERY,
-      description = "Only those who were last given something older than what there is now",
+      description = "Includes only clients whose latest revision is out of date",
       schema = @Schema(type = SchemaType.BOOLEAN))
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @APIResponse(
       responseCode = "200",
-      description = "A page",
+      description = "A page of delivery reports",
       content = @Content(schema = @Schema(implementation = ReportPage.class)))
   public Uni<Answer> list(@Context RoutingContext context) {
     Query query = Query.of(context, GET_PARAMETERS);

@@ -106,7 +106,7 @@ final class RolloutQuery {
       if (named.size() < count) {
         throw Query.invalid(
             COUNT,
-            "is %d, and only %d clients that have a name wait for the item now"
+            "is %d, but only %d named client(s) are watching the item"
                 .formatted(count, named.size()));
       }
       return named;
@@ -122,11 +122,11 @@ final class RolloutQuery {
     if ((begins ? AIMS : PARAMETERS).stream().allMatch(each -> query.text(each) == null)) {
       throw Query.invalid(
           PERCENT,
-          "or one of 'where', 'clients', 'count', 'addresses' and 'steps' has to say who is given"
-              + " it");
+          "or one of 'where', 'clients', 'count', 'addresses' and 'steps' is required to select"
+              + " the target clients");
     }
     if (query.text(COUNT) != null && query.text(WHERE) != null) {
-      throw Query.invalid(COUNT, "picks of all clients: it goes without 'where'");
+      throw Query.invalid(COUNT, "cannot be combined with 'where'");
     }
     String where = query.text(WHERE);
     String clients = query.text(CLIENTS);
@@ -155,7 +155,7 @@ final class RolloutQuery {
     } catch (LimitExceededException outOfBounds) {
       throw outOfBounds;
     } catch (IllegalArgumentException malformed) {
-      throw Query.invalid(STEPS, "cannot be read: " + malformed.getMessage());
+      throw Query.invalid(STEPS, "is invalid: " + malformed.getMessage());
     }
   }
 
@@ -165,14 +165,14 @@ final class RolloutQuery {
         return pace;
       }
     }
-    throw Query.invalid(STATE, "is running, paused or halted");
+    throw Query.invalid(STATE, "must be running, paused or halted");
   }
 
   private static Selector selector(String text) {
     try {
       return Selector.parse(text);
     } catch (SelectorException malformed) {
-      throw Query.invalid(WHERE, "is no selector: " + malformed.getMessage());
+      throw Query.invalid(WHERE, "is not a valid selector: " + malformed.getMessage());
     }
   }
 
@@ -180,7 +180,9 @@ final class RolloutQuery {
     SortedSet<String> clients = new TreeSet<>();
     for (String client : split(text)) {
       if (!Identity.isName(client)) {
-        throw Query.invalid(CLIENTS, "has names of clients with commas between: " + client);
+        throw Query.invalid(
+            CLIENTS,
+            "must be a comma-separated list of client names; '" + client + "' is not a valid name");
       }
       clients.add(client);
     }
@@ -193,7 +195,9 @@ final class RolloutQuery {
       try {
         addresses.add(AddressRange.parse(range));
       } catch (IllegalArgumentException malformed) {
-        throw Query.invalid(ADDRESSES, "has ranges with commas between: " + malformed.getMessage());
+        throw Query.invalid(
+            ADDRESSES,
+            "must be a comma-separated list of address ranges: " + malformed.getMessage());
       }
     }
     return addresses;

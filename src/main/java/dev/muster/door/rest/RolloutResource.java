@@ -108,14 +108,14 @@ public class RolloutResource {
   @GET
   @Operation(
       operationId = "getRollout",
-      summary = "Shows an item's rollout, and whether a client is given its content; long-polls",
-      description = "`client`, `address` and `labels` are those of a client to ask about.")
+      summary = "Returns an item's rollout and whether it targets a client (supports long polling)",
+      description = "To test targeting, describe a client with `client`, `address` and `labels`.")
   @Parameter(name = CLIENT, in = ParameterIn.QUERY, schema = @Schema(type = SchemaType.STRING))
   @Parameter(name = ADDRESS, in = ParameterIn.QUERY, schema = @Schema(type = SchemaType.STRING))
   @Parameter(
       name = Labels.LABELS,
       in = ParameterIn.QUERY,
-      description = "As in `zone=eu,version=2.1`",
+      description = "The client's labels, for example `zone=eu,version=2.1`",
       schema = @Schema(type = SchemaType.STRING))
   @APIResponse(
       responseCode = "200",
@@ -181,59 +181,60 @@ public class RolloutResource {
   }
 
   private static Problem none(Named name) {
-    return new Problem(Code.UNKNOWN_ROLLOUT, "no rollout of '" + name.item() + "' is under way");
+    return new Problem(
+        Code.UNKNOWN_ROLLOUT, "Item '" + name.item() + "' has no rollout in progress.");
   }
 
   @PUT
   @Operation(
       operationId = "putRollout",
-      summary = "Gives some clients a new content of an item",
+      summary = "Starts a canary rollout of new content, or replaces its content",
       description =
-          "Until the rollout is promoted or dropped, nothing else is published of the item."
-              + " `If-Match` and `If-None-Match` are about the rollout.")
+          "The item cannot be published until the rollout is promoted or aborted. `If-Match`"
+              + " and `If-None-Match` apply to the rollout.")
   @Parameter(
       name = BASE,
       in = ParameterIn.QUERY,
-      description = "The revision that the item must have: that of what was changed",
+      description = "The item revision that the new content is based on. It must still be current",
       schema = @Schema(type = SchemaType.INTEGER, format = "int64", minimum = "1"))
   @Parameter(
       name = RolloutQuery.PERCENT,
       in = ParameterIn.QUERY,
-      description = "The share of the clients, of those that `where` picks if it is there",
+      description = "The percentage of clients to target, among those matching `where` if given",
       schema = @Schema(type = SchemaType.INTEGER, minimum = "0", maximum = "100"))
   @Parameter(
       name = RolloutQuery.WHERE,
       in = ParameterIn.QUERY,
-      description = "A selector over the labels of clients, as in `zone in (a, b), version != 1`",
+      description = "A selector over client labels, for example `zone in (a, b), version != 1`",
       schema = @Schema(type = SchemaType.STRING))
   @Parameter(
       name = RolloutQuery.CLIENTS,
       in = ParameterIn.QUERY,
-      description = "Clients by name, with commas",
+      description = "Comma-separated client names",
       schema = @Schema(type = SchemaType.STRING))
   @Parameter(
       name = RolloutQuery.COUNT,
       in = ParameterIn.QUERY,
-      description = "Names so many of the clients that wait for the item now",
+      description = "Targets this many of the named clients currently watching the item",
       schema = @Schema(type = SchemaType.INTEGER, minimum = "1", maximum = "100"))
   @Parameter(
       name = RolloutQuery.STEPS,
       in = ParameterIn.QUERY,
       description =
-          "Shares in percent with the time until the next, as in `5:10m,25:1h,100`: with 100 it is"
-              + " published for all",
+          "Percentages with durations, for example `5:10m,25:1h,100`. A step of 100 publishes"
+              + " the content to all clients",
       schema = @Schema(type = SchemaType.STRING))
   @Parameter(
       name = RolloutQuery.FAILURES,
       in = ParameterIn.QUERY,
       description =
-          "How many clients may say that they could not apply the new content; one more halts the"
-              + " rollout",
+          "The number of clients that may fail to apply the new content. One more failure halts"
+              + " the rollout",
       schema = @Schema(type = SchemaType.INTEGER, minimum = "0", defaultValue = "0"))
   @Parameter(
       name = RolloutQuery.ADDRESSES,
       in = ParameterIn.QUERY,
-      description = "Addresses and ranges of clients, with commas, as in `10.1.0.0/16`",
+      description = "Comma-separated client addresses or ranges, for example `10.1.0.0/16`",
       schema = @Schema(type = SchemaType.STRING))
   @RequestBody(
       required = true,
@@ -243,11 +244,11 @@ public class RolloutResource {
               schema = @Schema(type = SchemaType.STRING, format = "binary")))
   @APIResponse(
       responseCode = "200",
-      description = "The rollout has another content now",
+      description = "The rollout's content was replaced",
       content = @Content(schema = @Schema(implementation = ItemWritten.class)))
   @APIResponse(
       responseCode = "201",
-      description = "It has begun",
+      description = "The rollout was started",
       content = @Content(schema = @Schema(implementation = ItemWritten.class)))
   @Fenced
   public Uni<Answer> put(@Context RoutingContext context) {
@@ -280,24 +281,24 @@ public class RolloutResource {
   @POST
   @Operation(
       operationId = "changeRollout",
-      summary = "Gives a rollout's content to others, or publishes it for all",
+      summary = "Updates or promotes a rollout",
       description =
-          "`promote=true` publishes it, as a release with `author` and `message`. Else the"
-              + " parameters set what they name.")
+          "`promote=true` publishes the content as a release with `author` and `message`."
+              + " Otherwise, only the given parameters are updated.")
   @Parameter(name = PROMOTE, in = ParameterIn.QUERY, schema = @Schema(type = SchemaType.BOOLEAN))
   @Parameter(
       name = RolloutQuery.STATE,
       in = ParameterIn.QUERY,
       description =
-          "`paused`: no step follows; `halted`: nobody is given the new content; `running`: it goes"
-              + " on",
+          "`paused` holds the current step; `halted` returns all clients to the published"
+              + " content; `running` resumes the rollout",
       schema =
           @Schema(
               type = SchemaType.STRING,
               enumeration = {"running", "paused", "halted"}))
   @APIResponse(
       responseCode = "200",
-      description = "It is so",
+      description = "The rollout was updated or promoted",
       content = @Content(schema = @Schema(implementation = ItemWritten.class)))
   @Fenced
   public Uni<Answer> change(@Context RoutingContext context) {
@@ -308,7 +309,8 @@ public class RolloutResource {
     Rollouts fenced = fencing.over(context, name.namespace(), rollouts, rollouts::over);
     if (query.flag(PROMOTE)) {
       if (RolloutQuery.PARAMETERS.stream().anyMatch(each -> query.text(each) != null)) {
-        throw Query.invalid(PROMOTE, "is for all: it goes without who is given it first");
+        throw Query.invalid(
+            PROMOTE, "publishes to all clients and cannot be combined with targeting parameters");
       }
       return written(
           name, fenced.promote(name.namespace(), name.item(), publication, precondition));
@@ -328,8 +330,8 @@ public class RolloutResource {
   @DELETE
   @Operation(
       operationId = "dropRollout",
-      summary = "Drops a rollout: all are given what the item holds, at once")
-  @APIResponse(responseCode = "200", description = "It is over")
+      summary = "Aborts a rollout and returns all clients to the published content")
+  @APIResponse(responseCode = "200", description = "The rollout was aborted")
   @Fenced
   public Uni<Answer> drop(@Context RoutingContext context) {
     Query.of(context, Set.of());

@@ -102,12 +102,12 @@ public class RolloutsResource {
       String namespace, List<RolloutLine> rollouts, @Nullable String next, long revision) {}
 
   @GET
-  @Operation(operationId = "listRollouts", summary = "Lists rollouts; long-polls")
+  @Operation(operationId = "listRollouts", summary = "Lists rollouts (supports long polling)")
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @APIResponse(
       responseCode = "200",
-      description = "A page",
+      description = "A page of rollouts",
       content = @Content(schema = @Schema(implementation = RolloutPage.class)))
   public Uni<Answer> list(@Context RoutingContext context) {
     String namespace = ConfigProblems.namespace(RequestPath.of(context));

@@ -191,7 +191,7 @@ class PrometheusResourceTest extends WaitingRequests {
     "?service=cart, 400, invalid-parameter, goes with 'namespace'",
     "?namespace=none-such, 404, unknown-namespace, does not exist",
     "?namespace=a%20b, 400, invalid-name, name has 1 to 128",
-    "?zone=a, 400, unknown-parameter, known parameters are",
+    "?zone=a, 400, unknown-parameter, Supported parameters:",
     "?tag=, 400, invalid-parameter, is a tag"
   })
   void saysWhatIsWrong(String query, int status, String code, String detail) {

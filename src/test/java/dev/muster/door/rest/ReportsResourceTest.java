@@ -100,7 +100,7 @@ class ReportsResourceTest extends WaitingRequests {
           .then()
           .statusCode(404)
           .body("code", equalTo("unknown-release"))
-          .body("detail", containsString("send the ETag"))
+          .body("detail", containsString("Send the ETag"))
           .body("actual", equalTo(given));
     }
   }

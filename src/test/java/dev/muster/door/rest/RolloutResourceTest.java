@@ -90,7 +90,7 @@ class RolloutResourceTest extends WaitingRequests {
         .get(rollout + "?client=web-1")
         .then()
         .body("given", equalTo(false))
-        .body("why", equalTo("it is not among those who are named"));
+        .body("why", equalTo("The client is not targeted by name or address."));
 
     given().post(rollout + "?promote=true&message=fine").then().statusCode(200);
     assertEquals("max: 2", read());
