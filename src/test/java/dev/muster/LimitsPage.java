@@ -27,7 +27,11 @@ public final class LimitsPage {
       throw new UncheckedIOException(e);
     }
     List<String> table =
-        lines.stream().dropWhile(line -> !line.startsWith("| " + head + " |")).skip(2).takeWhile(line -> line.startsWith("|")).toList();
+        lines.stream()
+            .dropWhile(line -> !line.startsWith("| " + head + " |"))
+            .skip(2)
+            .takeWhile(line -> line.startsWith("|"))
+            .toList();
     assertFalse(table.isEmpty(), () -> page + " has no table headed '" + head + "'");
     assertEquals(String.join("\n", rows), String.join("\n", table));
   }

@@ -15,13 +15,13 @@ class AuditLimitsPageTest {
         "limits.md",
         "Audit log, per node",
         List.of(
-            row(
-                "Text field (truncated)",
-                number(AuditLimits.TEXT_CHARS_MAX) + " characters"),
+            row("Text field (truncated)", number(AuditLimits.TEXT_CHARS_MAX) + " characters"),
             row(
                 "Denied or failed requests recorded per address",
                 number(AuditLimits.UNDONE_PER_ADDRESS_MAX) + " a minute"),
-            row("Denied or failed requests recorded in total", number(AuditLimits.UNDONE_MAX) + " a minute"),
+            row(
+                "Denied or failed requests recorded in total",
+                number(AuditLimits.UNDONE_MAX) + " a minute"),
             row(
                 "Retention in days",
                 number(AuditLimits.KEPT_MIN.toDays())

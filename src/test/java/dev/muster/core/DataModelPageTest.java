@@ -18,9 +18,7 @@ class DataModelPageTest {
         row(
             "Attributes per node",
             number(Limits.NODE_ATTRIBUTES_MAX) + ", " + bytes(Limits.NODE_ATTRIBUTES_BYTES_MAX)),
-        row(
-            "Node TTL",
-            range(Limits.NODE_TTL_MILLIS_MIN, Limits.NODE_TTL_MILLIS_MAX)),
+        row("Node TTL", range(Limits.NODE_TTL_MILLIS_MIN, Limits.NODE_TTL_MILLIS_MAX)),
         row(
             "Transaction size",
             number(Limits.TRANSACTION_GUARDS_MAX)
@@ -28,12 +26,8 @@ class DataModelPageTest {
                 + number(Limits.TRANSACTION_CHANGES_MAX)
                 + " changes, "
                 + bytes(Limits.TRANSACTION_BYTES_MAX)),
-        row(
-            "Nodes deleted recursively per transaction",
-            number(Limits.SUBTREE_DELETE_NODES_MAX)),
-        row(
-            "Session TTL",
-            range(Limits.SESSION_TTL_MILLIS_MIN, Limits.SESSION_TTL_MILLIS_MAX)),
+        row("Nodes deleted recursively per transaction", number(Limits.SUBTREE_DELETE_NODES_MAX)),
+        row("Session TTL", range(Limits.SESSION_TTL_MILLIS_MIN, Limits.SESSION_TTL_MILLIS_MAX)),
         row("Session owner", bytes(Limits.SESSION_OWNER_BYTES_MAX)),
         row("Ephemeral nodes per session", number(Limits.SESSION_EPHEMERALS_MAX)),
         row("Sessions", number(Limits.SESSIONS_MAX)),
@@ -44,9 +38,7 @@ class DataModelPageTest {
                 + bytes(Limits.DATA_BUDGET_BYTES_MIN)
                 + " to "
                 + bytes(Limits.DATA_BUDGET_BYTES_MAX)),
-        row(
-            "Budget overhead per node",
-            bytes(Limits.NODE_OVERHEAD_BYTES)));
+        row("Budget overhead per node", bytes(Limits.NODE_OVERHEAD_BYTES)));
   }
 
   @Test

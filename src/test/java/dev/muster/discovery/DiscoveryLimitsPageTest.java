@@ -38,9 +38,7 @@ class DiscoveryLimitsPageTest {
                 + seconds(DiscoveryLimits.TTL_MILLIS_MAX)
                 + " s"),
         row("Grace period", "0 to " + seconds(DiscoveryLimits.GRACE_MILLIS_MAX) + " s"),
-        row(
-            "Heartbeat or check output (truncated)",
-            bytes(DiscoveryLimits.OUTPUT_BYTES_MAX)),
+        row("Heartbeat or check output (truncated)", bytes(DiscoveryLimits.OUTPUT_BYTES_MAX)),
         row(
             "Health history per instance",
             number(DiscoveryLimits.HISTORY_MAX)

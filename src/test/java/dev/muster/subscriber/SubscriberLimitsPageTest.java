@@ -26,16 +26,11 @@ class SubscriberLimitsPageTest {
         row(
             "Items tracked between polls (shared lists count once)",
             number(SubscriberLimits.AWAY_ITEMS_MAX)),
-        row(
-            "Watches listed per client",
-            number(SubscriberLimits.OF_CLIENT_TOLD_MAX)));
+        row("Watches listed per client", number(SubscriberLimits.OF_CLIENT_TOLD_MAX)));
   }
 
   @Test
   void documentsLimits() {
-    LimitsPage.assertTells(
-        "limits.md",
-        "Subscribers, per node",
-        rows());
+    LimitsPage.assertTells("limits.md", "Subscribers, per node", rows());
   }
 }

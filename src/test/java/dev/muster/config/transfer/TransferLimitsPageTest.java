@@ -13,10 +13,7 @@ class TransferLimitsPageTest {
         row("Archive size", "%,d MiB", TransferLimits.ARCHIVE_BYTES_MAX >> 20),
         row("Uncompressed size", "%,d MiB", TransferLimits.CONTENTS_BYTES_MAX >> 20),
         row("Files per archive", "%,d", TransferLimits.FILES_MAX),
-        row(
-            "`muster.json` or Nacos metadata",
-            "%,d MiB",
-            TransferLimits.MANIFEST_BYTES_MAX >> 20),
+        row("`muster.json` or Nacos metadata", "%,d MiB", TransferLimits.MANIFEST_BYTES_MAX >> 20),
         row("Tokens per JSON document", "%,d", TransferLimits.JSON_TOKENS_MAX));
   }
 

@@ -13,9 +13,7 @@ import org.junit.jupiter.api.Test;
 class RecipeLimitsPageTest {
   private static List<String> rows() {
     return List.of(
-        row(
-            "Name, group member id",
-            number(CoordinationLimits.NAME_LENGTH_MAX) + " characters"),
+        row("Name, group member id", number(CoordinationLimits.NAME_LENGTH_MAX) + " characters"),
         row("Items per queue, including held items", number(CoordinationLimits.QUEUE_ITEMS_MAX)),
         row("Queue item size", kibibytes(CoordinationLimits.QUEUE_ITEM_BYTES_MAX)),
         row("Members per group", number(CoordinationLimits.GROUP_MEMBERS_MAX)),
@@ -44,10 +42,7 @@ class RecipeLimitsPageTest {
 
   @Test
   void documentsLimits() {
-    LimitsPage.assertTells(
-        "limits.md",
-        "Counters, queues, groups, barriers",
-        rows());
+    LimitsPage.assertTells("limits.md", "Counters, queues, groups, barriers", rows());
   }
 
   private static String kibibytes(long value) {
