@@ -7,14 +7,14 @@ test("a role and a token are made, tried out and taken away", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/access");
-  await page.getByText("This node lets in everybody on its machine").waitFor();
-  await page.getByRole("heading", { name: "Nobody has a token" }).waitFor();
+  await page.getByText("Authentication is not required on localhost").waitFor();
+  await page.getByRole("heading", { name: "No tokens" }).waitFor();
 
   await page.getByRole("tab", { name: "Roles" }).click();
   await page.getByRole("button", { name: "New role" }).click();
   await page.getByRole("textbox", { name: "Name", exact: true }).fill("payment");
   await page
-    .getByRole("textbox", { name: "On", exact: true })
+    .getByRole("textbox", { name: "Resource", exact: true })
     .fill("/namespaces/shop/services/payment");
   await page.getByRole("checkbox", { name: "register", exact: true }).check();
   await visitor.inspect("access-role");
@@ -27,7 +27,7 @@ test("a role and a token are made, tried out and taken away", async () => {
   const create = page.getByRole("button", { name: "Create" });
   for (const taken of ["payment", "admin"]) {
     await name.fill(taken);
-    await page.getByText("There is a role of this name already").waitFor();
+    await page.getByText("A role with this name already exists").waitFor();
     expect(await create.isDisabled()).toBe(true);
   }
   await visitor.inspect("access-role-taken");
@@ -37,13 +37,13 @@ test("a role and a token are made, tried out and taken away", async () => {
 
   await page.getByRole("tab", { name: "Tokens" }).click();
   await page.getByRole("button", { name: "New token" }).click();
-  await page.getByRole("textbox", { name: "Whose is it?" }).fill("payment-1");
+  await page.getByRole("textbox", { name: "Name", exact: true }).fill("payment-1");
   await page.getByRole("checkbox", { name: "payment", exact: true }).check();
   await visitor.inspect("access-new");
   await page.getByRole("button", { name: "Create" }).click();
   const token = page.getByRole("textbox", { name: "Token" });
   await expect.poll(() => token.inputValue()).toMatch(/^muster_payment-1_[0-9a-f]{40}$/);
-  await page.getByRole("button", { name: "I have it" }).click();
+  await page.getByRole("button", { name: "Done" }).click();
   await page.getByRole("row", { name: /payment-1.*payment.*never/ }).waitFor();
   await visitor.inspect("access-tokens");
 
@@ -55,7 +55,7 @@ test("a role and a token are made, tried out and taken away", async () => {
   await page.getByRole("button", { name: "Create" }).click();
   const first = page.getByRole("textbox", { name: "Password" });
   await expect.poll(() => first.inputValue()).toMatch(/^[a-z0-9]{4}(-[a-z0-9]{4}){4}$/);
-  await page.getByRole("button", { name: "I have it" }).click();
+  await page.getByRole("button", { name: "Done" }).click();
   await page.getByRole("row", { name: /jane.*never/ }).waitFor();
   await visitor.inspect("access-users");
   await page.getByRole("button", { name: "Edit jane" }).click();
@@ -65,25 +65,27 @@ test("a role and a token are made, tried out and taken away", async () => {
   await page.getByRole("button", { name: "Delete jane" }).click();
   await page.getByRole("textbox", { name: "Type jane to confirm" }).fill("jane");
   await page.getByRole("button", { name: "Delete", exact: true }).click();
-  await page.getByRole("heading", { name: "There are no users" }).waitFor();
+  await page.getByRole("heading", { name: "No users" }).waitFor();
 
-  await page.getByRole("tab", { name: "Who may?" }).click();
-  await page.getByRole("combobox", { name: "May", exact: true }).selectOption("payment-1");
-  await page.getByRole("combobox", { name: "do", exact: true }).selectOption("register");
+  await page.getByRole("tab", { name: "Check access" }).click();
   await page
-    .getByRole("textbox", { name: "on", exact: true })
+    .getByRole("combobox", { name: "User or token", exact: true })
+    .selectOption("payment-1");
+  await page.getByRole("combobox", { name: "Permission", exact: true }).selectOption("register");
+  await page
+    .getByRole("textbox", { name: "Resource", exact: true })
     .fill("/namespaces/shop/services/cart");
-  await page.getByText("none of the roles payment gives register").waitFor();
+  await page.getByText(/alert:\s*Denied$/).waitFor();
   await page
-    .getByRole("textbox", { name: "on", exact: true })
+    .getByRole("textbox", { name: "Resource", exact: true })
     .fill("/namespaces/shop/services/payment");
-  await page.getByText("the role 'payment' gives register").waitFor();
+  await page.getByText(/alert:\s*Allowed$/).waitFor();
   await visitor.inspect("access-ask");
 
   await page.getByRole("tab", { name: "Tokens" }).click();
   await page.getByRole("button", { name: "Delete payment-1" }).click();
   await page.getByRole("textbox", { name: "Type payment-1 to confirm" }).fill("payment-1");
   await page.getByRole("button", { name: "Delete", exact: true }).click();
-  await page.getByRole("heading", { name: "Nobody has a token" }).waitFor();
+  await page.getByRole("heading", { name: "No tokens" }).waitFor();
   visitor.expectNoComplaints();
 });

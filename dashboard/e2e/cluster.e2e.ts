@@ -38,7 +38,7 @@ test("the data budget is set for the whole cluster", async () => {
   await change.click();
   await page.getByRole("textbox", { name: "Budget" }).fill("2.5");
   await visitor.inspect("cluster-budget");
-  await page.getByRole("button", { name: "Set", exact: true }).click();
+  await page.getByRole("button", { name: "Save", exact: true }).click();
   await page.getByText("of 2.5 GiB").waitFor();
   const settings = await stage.muster.call("GET", "cluster/settings");
   expect(settings.dataBudgetBytes).toBe(2.5 * 2 ** 30);
@@ -49,15 +49,19 @@ test("a node that is killed is missed on the overview and among the members, unt
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/");
-  await page.getByRole("heading", { name: "All is well" }).waitFor();
+  await page.getByRole("heading", { name: "Cluster: no alerts" }).waitFor();
   await stage.muster.node(2).kill();
-  await page.getByRole("heading", { name: "n3 is unreachable" }).waitFor();
+  await page.getByText("n3 is unreachable").waitFor();
   await page.getByText(/One more failure stops all writes/).waitFor();
+  await page.getByRole("heading", { name: "Services: no alerts" }).waitFor();
   await visitor.inspect("overview-node-lost");
 
-  await page.getByRole("list", { name: "Alarms" }).getByRole("link", { name: "Members" }).click();
-  await page.getByRole("row", { name: /n3 unreachable not known/ }).waitFor();
-  await page.getByText("n1 and n2 have the same state; n3 did not answer").waitFor();
+  await page
+    .getByRole("list", { name: "Cluster alerts" })
+    .getByRole("link", { name: "Members" })
+    .click();
+  await page.getByRole("row", { name: /n3 unreachable no response/ }).waitFor();
+  await page.getByText("n1 and n2 have the same state; n3 did not respond").waitFor();
   await visitor.inspect("cluster-node-lost");
   stage.muster.node(2).start();
   await page.getByRole("row", { name: /n3 follower/ }).waitFor();

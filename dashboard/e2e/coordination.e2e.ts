@@ -58,16 +58,16 @@ test("a lock is taken away by force, and the next in the queue has it while one 
   await holders.getByText("billing on host 7").waitFor();
   await visitor.inspect("coordination-lock");
 
-  await holders.getByRole("button", { name: "Take away" }).click();
+  await holders.getByRole("button", { name: "Force release" }).click();
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel("Your name").fill("anna");
-  await dialog.getByLabel("Why").fill("it hangs");
+  await dialog.getByLabel("Reason").fill("it hangs");
   await dialog.getByLabel("Type orders to confirm").fill("orders");
   await visitor.inspect("coordination-force");
-  await dialog.getByRole("button", { name: "Take away" }).click();
+  await dialog.getByRole("button", { name: "Force release" }).click();
 
   await holders.getByText("billing on host 8").waitFor();
-  await page.getByRole("grid", { name: "Taken away by force" }).getByText("it hangs").waitFor();
+  await page.getByRole("grid", { name: "Forced releases" }).getByText("it hangs").waitFor();
   const { records } = await stage.muster.call("GET", "audit/acts");
   expect(records).toMatchObject([
     { author: "anna", message: "it hangs", facts: { session: billing7.id } },
@@ -79,12 +79,12 @@ test("an election shows its leader and what it proclaims; settings are kept", as
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/ns/shop/coordination/elections/scheduler");
-  await page.getByText("billing on host 7 leads").waitFor();
+  await page.getByText("Leader: billing on host 7").waitFor();
   await page.getByText("10.0.0.8:8080").waitFor();
   await visitor.inspect("coordination-election");
 
   await page.getByRole("button", { name: "Settings", exact: true }).click();
-  await page.getByLabel("Lock delay in seconds").fill("15");
+  await page.getByLabel("Lock delay (seconds)").fill("15");
   await page.getByRole("button", { name: "Save" }).click();
   await page.getByText("lock delay 15 s").waitFor();
   const election = await stage.muster.call("GET", "namespaces/shop/elections/scheduler");
@@ -101,7 +101,7 @@ test("an election shows its leader and what it proclaims; settings are kept", as
   await visitor.go("/ns/shop/coordination/semaphores");
   await page.getByRole("button", { name: "New semaphore" }).click();
   await page.getByLabel("Name").fill("pool");
-  await page.getByText("There is one already.").waitFor();
+  await page.getByText("This name is already in use.").waitFor();
   await page.getByLabel("Name").fill("unused");
   await page.getByRole("button", { name: "Create" }).click();
   await page.getByText("1 of 1 permit free").waitFor();
@@ -132,7 +132,7 @@ test("a counter is created and set, with all its digits, and not over what someb
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel("Type orders to confirm").fill("orders");
   await stage.muster.call("POST", "namespaces/shop/counters/orders", { add: 5 });
-  await dialog.getByText("It is 9,007,199,254,740,995 now.").waitFor();
+  await dialog.getByText("The value is now 9,007,199,254,740,995.").waitFor();
   expect(await dialog.getByRole("button", { name: "Delete" }).isDisabled()).toBe(true);
   await dialog.getByRole("button", { name: "Continue anyway" }).click();
   await dialog.getByRole("button", { name: "Delete" }).click();
@@ -144,16 +144,16 @@ test("a barrier is raised and lifted", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/ns/shop/coordination/barriers");
-  await page.getByRole("button", { name: "Raise a barrier" }).click();
+  await page.getByRole("button", { name: "New barrier" }).click();
   await page.getByLabel("Name", { exact: true }).fill("migration");
   await page.getByRole("button", { name: "Raise", exact: true }).click();
-  await page.getByText("All who come wait here").waitFor();
+  await page.getByText("It was raised").waitFor();
   const barrier = () => stage.muster.call("GET", "namespaces/shop/barriers/migration");
   expect((await barrier()).raised).toBe(true);
   await page.getByRole("button", { name: "Lift" }).click();
   await page.getByLabel("Type migration to confirm").fill("migration");
   await page.getByRole("dialog").getByRole("button", { name: "Lift" }).click();
-  await page.getByText("Whoever comes passes at once.").waitFor();
+  await page.getByText("Clients pass without waiting.").waitFor();
   expect((await barrier()).raised).toBe(false);
   visitor.expectNoComplaints();
 });
@@ -164,7 +164,7 @@ test("queues show who works on what, groups what their members say, double barri
   await visitor.go("/ns/shop/coordination/queues/mails");
   await page.getByRole("link", { name: billing7.id }).waitFor();
   await visitor.inspect("coordination-queue");
-  await page.getByRole("link", { name: "Contents in the tree" }).click();
+  await page.getByRole("link", { name: "View in tree" }).click();
   await page
     .getByRole("treeitem", { name: /^item-/ })
     .first()
@@ -175,7 +175,7 @@ test("queues show who works on what, groups what their members say, double barri
   await page.getByText("10.0.0.8:9000").waitFor();
   await visitor.inspect("coordination-group");
   await visitor.go("/ns/shop/coordination/double-barriers/load-test");
-  await page.getByText("1 of 2 have come").waitFor();
+  await page.getByText("1 of 2 arrived").waitFor();
   await visitor.inspect("coordination-double-barrier");
   visitor.expectNoComplaints();
 });

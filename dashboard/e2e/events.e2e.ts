@@ -22,19 +22,36 @@ test("what happens is told as it happens, and can be narrowed and paused", async
   const instance = { address: "10.0.0.1", port: 8080, graceSeconds: 600 };
   await stage.muster.call("PUT", `${cart}/cart-1`, instance);
   await stage.muster.call("PUT", `${cart}/cart-1/lease`, { status: "fail", output: "no disk" });
-  await page.getByRole("row", { name: /cart-1 of cart is critical: no disk/ }).waitFor();
+  await page.getByRole("row", { name: /cart\/cart-1 is critical: no disk/ }).waitFor();
   await visitor.inspect("events");
 
   await page.getByRole("button", { name: "Pause" }).click();
   await publish("paused.yaml", "a: 1");
-  await page.getByRole("button", { name: "Go on: 1 new" }).click();
+  await page.getByRole("button", { name: "Resume (1 new)" }).click();
   await page.getByRole("row", { name: /paused.yaml created/ }).waitFor();
 
-  await page.getByRole("combobox", { name: "Part" }).selectOption("services");
+  await page.getByRole("combobox", { name: "Category" }).selectOption("services");
   await expect.poll(() => page.getByRole("row", { name: /yaml/ }).count()).toBe(0);
-  await page.getByRole("link", { name: "cart-1 of cart" }).first().click();
+  await page.getByRole("link", { name: "cart/cart-1" }).first().click();
   await page.waitForURL(/\/ns\/shop\/services\/cart$/);
   visitor.expectNoComplaints();
+});
+
+test("live events are numbered by revision, and configuration changes by release", async () => {
+  await publish("undone.yaml", "a: 1");
+  await publish("undone.yaml", "a: 2");
+  await stage.muster.call("POST", "namespaces/shop/history/undone.yaml?rollback=1");
+  const visitor = await stage.visitor();
+  const { page } = visitor;
+  await visitor.go("/events");
+  const live = page.getByRole("table", { name: "Live events" });
+  await live.getByRole("row", { name: /undone.yaml rolled back/ }).waitFor();
+  expect(await live.innerText()).not.toMatch(/release/i);
+
+  await page.getByRole("tab", { name: "Configuration changes" }).click();
+  const releases = page.getByRole("grid", { name: "Configuration changes" });
+  await releases.getByRole("row", { name: /undone.yaml rolled back to release 1 3/ }).waitFor();
+  expect(await releases.innerText()).not.toMatch(/revision/i);
 });
 
 test("thousands of changes do not stop the page", async () => {
@@ -56,7 +73,7 @@ test("thousands of changes do not stop the page", async () => {
   await Promise.all(waiting);
   await publish("last.yaml", "a: 1");
   await page.getByRole("row", { name: /last.yaml created/ }).waitFor();
-  await page.getByLabel("Find in what happened").fill("");
+  await page.getByLabel("Filter events").fill("");
   await page
     .getByRole("row", { name: /registered/ })
     .first()
@@ -91,10 +108,10 @@ test("what was done by force is told with who and why, and so is who was given a
   const { page } = visitor;
   await visitor.go("/events");
   // What the test before has registered is given up about now, all at once.
-  await page.getByRole("combobox", { name: "Part" }).selectOption("cluster");
+  await page.getByRole("combobox", { name: "Category" }).selectOption("cluster");
   await page.getByRole("status").getByText("Live", { exact: true }).waitFor();
   await stage.muster.call("PUT", "access/users/gil", { roles: ["reader"] });
-  await page.getByRole("link", { name: "Force and access" }).first().click();
+  await page.getByRole("link", { name: "Admin actions" }).first().click();
   await page.getByRole("row", { name: /shop\/orders .*ann its holder hangs/ }).waitFor();
   await page.getByRole("row", { name: /access\/users\/gil user.put/ }).waitFor();
   await visitor.inspect("events-force");
@@ -112,20 +129,20 @@ test("the audit trail tells who did what, and whether somebody has changed it", 
   await visitor.go("/events?tab=audit");
   await page.getByRole("row", { name: /eve config.put .*audited.yaml a first try done/ }).waitFor();
   await page.getByRole("row", { name: /finn sign-in access\/session refused/ }).waitFor();
-  await page.getByRole("button", { name: "Check that nobody has changed it" }).click();
-  await page.getByText("As it was written on n1").waitFor();
+  await page.getByRole("button", { name: "Verify integrity" }).click();
+  await page.getByText("Audit log verified on n1").waitFor();
   await visitor.inspect("events-audit");
 
-  await page.getByRole("textbox", { name: "Done to" }).fill("namespaces/audited");
+  await page.getByRole("textbox", { name: "Resource" }).fill("namespaces/audited");
   await expect.poll(() => page.getByRole("row", { name: /config.put/ }).count()).toBe(0);
   await page.getByRole("row", { name: /namespace.put/ }).waitFor();
   await page.getByRole("combobox", { name: "Outcome" }).selectOption("refused");
-  await page.getByRole("heading", { name: "Nothing like that was done" }).waitFor();
+  await page.getByRole("heading", { name: "No matching audit records" }).waitFor();
   await page.getByRole("combobox", { name: "Outcome" }).selectOption("");
-  await page.getByRole("textbox", { name: "Done to" }).fill("");
-  await page.getByRole("combobox", { name: "Proved by" }).selectOption("Tokens");
-  await page.getByRole("heading", { name: "Nothing like that was done" }).waitFor();
-  await page.getByRole("combobox", { name: "Proved by" }).selectOption("");
+  await page.getByRole("textbox", { name: "Resource" }).fill("");
+  await page.getByRole("combobox", { name: "Authentication method" }).selectOption("Tokens");
+  await page.getByRole("heading", { name: "No matching audit records" }).waitFor();
+  await page.getByRole("combobox", { name: "Authentication method" }).selectOption("");
   await page.getByRole("link", { name: /audited.yaml/ }).click();
   await page.waitForURL(/\/ns\/shop\/configs\/audited.yaml$/);
   visitor.expectNoComplaints();
@@ -156,7 +173,7 @@ test("a narrow screen shows the tab that is chosen", async () => {
   const { page } = visitor;
   await page.setViewportSize(NARROW);
   await visitor.go("/events?tab=force");
-  const box = await page.getByRole("tab", { name: "Force and access" }).boundingBox();
+  const box = await page.getByRole("tab", { name: "Admin actions" }).boundingBox();
   expect(box && box.x + box.width).toBeLessThan(NARROW.width);
   await visitor.inspect("events-tabs");
 });
@@ -172,8 +189,8 @@ test("what silent nodes recorded is missing, on whichever page, and not taken fo
     }),
   );
   await visitor.go("/events?tab=audit");
-  await page.getByRole("button", { name: "Show older ones" }).click();
-  await page.getByText("What n2, n3 recorded is missing: no answer").waitFor();
-  expect(await page.getByText("Nothing like that was done").count()).toBe(0);
+  await page.getByRole("button", { name: "Load older" }).click();
+  await page.getByText("Records are incomplete: n2, n3 did not respond").waitFor();
+  expect(await page.getByText("No matching audit records").count()).toBe(0);
   visitor.expectNoComplaints();
 });

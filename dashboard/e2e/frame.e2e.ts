@@ -14,7 +14,7 @@ afterEach(() => {
   proxy?.close();
 });
 
-/** A proxy that serves all of Muster under a path, as people put consoles behind one address. */
+/** A proxy that serves Muster under a path prefix and weakens ETags, as nginx does with gzip. */
 async function behind(prefix: string): Promise<string> {
   const server = createServer((incoming, outgoing) => {
     const path = incoming.url ?? "";
@@ -22,11 +22,12 @@ async function behind(prefix: string): Promise<string> {
       outgoing.writeHead(404).end("outside");
       return;
     }
-    const url = stage.muster.url + path.slice(prefix.length);
+    const url = stage.url + path.slice(prefix.length);
     const passed = request(
       url,
       { method: incoming.method, headers: incoming.headers },
       (answer) => {
+        if (answer.headers.etag?.startsWith('"')) answer.headers.etag = `W/${answer.headers.etag}`;
         outgoing.writeHead(answer.statusCode ?? 502, answer.headers);
         answer.pipe(outgoing);
       },
@@ -40,12 +41,60 @@ async function behind(prefix: string): Promise<string> {
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}${prefix}`;
 }
 
-test("it works behind a path prefix", async () => {
+test("it works behind a proxy with a path prefix and weak ETags", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await page.goto(`${await behind("/ops/muster")}/#/cluster`);
   await page.getByRole("row", { name: /n1/ }).waitFor();
   await page.getByText("Live", { exact: true }).waitFor();
+
+  await stage.muster.call("PUT", "tree/job", "before");
+  await page.getByRole("link", { name: "Tree" }).click();
+  await page.getByRole("treeitem", { name: "job" }).click();
+  await page.getByRole("button", { name: "Edit" }).click();
+  await page.getByLabel("New data").fill("after");
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect.poll(() => stage.muster.call("GET", "tree/job")).toBe("after");
+  visitor.expectNoComplaints();
+});
+
+test("Configs and Services are in the navigation on the first visit", async () => {
+  const visitor = await stage.visitor();
+  const menu = visitor.page.getByRole("navigation", { name: "Main" });
+  const targets = () =>
+    Promise.all(
+      ["Configs", "Services"].map((name) => menu.getByRole("link", { name }).getAttribute("href")),
+    );
+  await visitor.go("/");
+  expect(await targets()).toEqual(["#/namespaces", "#/namespaces"]);
+  await stage.muster.call("PUT", "namespaces/first");
+  await expect.poll(targets).toEqual(["#/ns/first/configs", "#/ns/first/services"]);
+
+  await stage.muster.call("PUT", "namespaces/second");
+  await stage.muster.call("DELETE", "namespaces/first");
+  await expect.poll(targets).toEqual(["#/ns/second/configs", "#/ns/second/services"]);
+  visitor.expectNoComplaints();
+});
+
+test("the namespace picker marks frozen and review-required namespaces", async () => {
+  const freezeFrom = (from: string) => [{ from, until: "2100-01-01T00:00:00Z", reason: "sale" }];
+  await stage.muster.call("PUT", "namespaces/prod", {
+    approvals: 1,
+    freezes: freezeFrom("2020-01-01T00:00:00Z"),
+  });
+  await stage.muster.call("PUT", "namespaces/later", {
+    freezes: freezeFrom("2099-01-01T00:00:00Z"),
+  });
+  const visitor = await stage.visitor();
+  const { page } = visitor;
+  await visitor.go("/ns/prod/services");
+  const bar = page.getByRole("banner");
+  await bar.getByText("Frozen").waitFor();
+  await bar.getByRole("button", { name: "prod" }).click();
+  const option = (name: string) => page.getByRole("option", { name }).innerText();
+  expect(await option("prod")).toMatch(/frozen/i);
+  expect(await option("prod")).toMatch(/review required/i);
+  expect(await option("later")).not.toMatch(/frozen|review/i);
   visitor.expectNoComplaints();
 });
 
@@ -106,7 +155,7 @@ test("a namespace that is not there is no place to work in", async () => {
   expect(await page.getByRole("link", { name: "Configs" }).count()).toBe(0);
   // Somebody does what the screen says.
   await stage.muster.call("PUT", "namespaces/sohp");
-  await page.getByText("No service is registered here").waitFor();
+  await page.getByText("No services registered").waitFor();
   visitor.expectNoComplaints();
 });
 

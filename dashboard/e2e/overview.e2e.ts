@@ -7,7 +7,7 @@ const cart = "namespaces/shop/services/cart/instances";
 test("an empty cluster says how to begin", async () => {
   const visitor = await stage.visitor();
   await visitor.go("/");
-  await visitor.page.getByRole("heading", { name: "All is well" }).waitFor();
+  await visitor.page.getByRole("heading", { name: "Cluster: no alerts" }).waitFor();
   await visitor.page.getByRole("heading", { name: "Welcome to Muster" }).waitFor();
   await visitor.inspect("overview-empty");
   visitor.expectNoComplaints();
@@ -23,13 +23,13 @@ test("nothing is called well that was not read", async () => {
     await route.fulfill({ status: 500, json: { detail: "The disk is broken" } });
   });
   await visitor.go("/");
-  await page.getByRole("heading", { name: "Looking at zones …" }).waitFor();
+  await page.getByRole("heading", { name: "Services: checking zones…" }).waitFor();
   answer();
-  await page.getByRole("heading", { name: "Zones could not be read" }).waitFor();
+  await page.getByText("Failed to load zones").waitFor();
   await page.getByText("The disk is broken").waitFor();
 });
 
-test("failing services raise an alarm, and the last changes are told of", async () => {
+test("failing services raise an alert, and the last changes are told of", async () => {
   const { muster } = stage;
   await muster.call("PUT", "namespaces/shop");
   for (const [name, author, message] of [
@@ -43,7 +43,7 @@ test("failing services raise an alarm, and the last changes are told of", async 
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/");
-  await page.getByRole("heading", { name: "All is well" }).waitFor();
+  await page.getByRole("heading", { name: "Services: no alerts" }).waitFor();
   const why = page.getByText("twice as much for the sale");
   // As it was written: in lines.
   await expect.poll(() => why.innerText()).toBe("twice as much for the sale\n\nuntil Monday");
@@ -53,17 +53,22 @@ test("failing services raise an alarm, and the last changes are told of", async 
   await muster.call("PUT", `${cart}/cart-1`, instance);
   await muster.call("PUT", `${cart}/cart-1/lease`, { status: "fail", output: "no database" });
   await muster.call("PUT", `${cart}/cart-2`, { ...instance, ttlSeconds: 2 });
-  await page.getByRole("heading", { name: "cart in shop has no passing instance" }).waitFor();
+  await page.getByText("shop/cart: no healthy instances").waitFor();
 
   // That is no failure, but worth to know.
   const search = "namespaces/shop/services/search/instances/search-1";
   await muster.call("PUT", search, instance);
   await muster.call("PUT", `${search}/drain`);
-  await page.getByText("search in shop is drained as a whole").waitFor();
+  await page.getByText("shop/search: all instances drained").waitFor();
 
+  await page.getByRole("heading", { name: "Services: 1 alert" }).waitFor();
+  await page.getByRole("heading", { name: "Cluster: no alerts" }).waitFor();
   await visitor.inspect("overview");
 
-  await page.getByRole("list", { name: "Alarms" }).getByRole("link", { name: "cart" }).click();
+  await page
+    .getByRole("list", { name: "Services alerts" })
+    .getByRole("link", { name: "cart" })
+    .click();
   await page.waitForURL(/\/ns\/shop\/services\/cart$/);
   visitor.expectNoComplaints();
 });

@@ -149,9 +149,7 @@ test("a request that cannot be published at its time says why", async () => {
   await page.getByText("has 1 of 2 approvals").waitFor();
   await visitor.inspect("request-missed");
   await visitor.go("/");
-  await page
-    .getByRole("heading", { name: /Change request \d+ in store was not published/ })
-    .waitFor();
+  await page.getByText(/Change request \d+ in store missed its schedule/).waitFor();
   await page.getByRole("link", { name: /^Request/ }).click();
   await page.getByText("It was not published at its time").waitFor();
   expect(await published("banner.txt")).not.toContain("Sold out");

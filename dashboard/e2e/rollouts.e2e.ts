@@ -56,9 +56,12 @@ test("a canary is started, halted by a failure and promoted", async () => {
   await visitor.inspect("item-rollout");
 
   await visitor.go("/");
-  await page.getByRole("heading", { name: `The rollout of ${name} in shop is halted` }).waitFor();
+  await page.getByText(`shop/${name}: rollout halted`).waitFor();
   await visitor.inspect("overview-halted");
-  await page.getByRole("list", { name: "Alarms" }).getByRole("link", { name }).click();
+  await page
+    .getByRole("list", { name: "Configuration alerts" })
+    .getByRole("link", { name })
+    .click();
   await page.getByRole("button", { name: "Promote" }).click();
   await expect.poll(() => published(name)).toContain("pool: 16");
   visitor.expectNoComplaints();

@@ -75,7 +75,7 @@ test("services appear and fall silent while one watches", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/ns/market/services");
-  await page.getByText("No service is registered here").waitFor();
+  await page.getByText("No services registered").waitFor();
   await visitor.inspect("services-empty");
 
   await register("market", [
@@ -86,11 +86,11 @@ test("services appear and fall silent while one watches", async () => {
   ]);
   await page.getByRole("row", { name: /cart 3\/3/ }).waitFor();
   await page.getByRole("row", { name: /cart 2\/3/ }).waitFor();
-  await page.getByText("Only failing").click();
+  await page.getByText("Unhealthy only").click();
   await expect.poll(() => page.getByRole("row", { name: /payment/ }).count()).toBe(0);
 
   await page.getByRole("link", { name: "cart" }).click();
-  await page.getByRole("row", { name: /cart-3 critical .*not heard of for 4 s/ }).waitFor();
+  await page.getByRole("row", { name: /cart-3 critical .*\b4 s/ }).waitFor();
   await stage.muster.call("PUT", "namespaces/market/services/cart/instances/cart-3/lease");
   await page.getByRole("row", { name: /cart-3 passing/ }).waitFor();
   visitor.expectNoComplaints();
@@ -109,7 +109,7 @@ test("a service that loses most of itself is marked, and found", async () => {
   expect(page.url()).toContain("search=sear");
 
   await page.getByRole("link", { name: "search" }).click();
-  await page.getByText("3 of 3 instances fell silent at once").waitFor();
+  await page.getByText("3 of 3 instances stopped sending heartbeats").waitFor();
   await visitor.inspect("service-protected");
   visitor.expectNoComplaints();
 });
@@ -123,7 +123,7 @@ test("a zone that fell silent is protected until somebody knows better", async (
   await page.getByRole("button", { name: "End protection of us-1" }).click();
   await page.getByLabel("Type us-1 to confirm").fill("us-1");
   await page.getByRole("button", { name: "End protection", exact: true }).click();
-  await page.getByRole("row", { name: /us-1 5 .*not needed/ }).waitFor();
+  await page.getByRole("row", { name: /us-1 5 .*inactive/ }).waitFor();
   visitor.expectNoComplaints();
 });
 
@@ -131,10 +131,10 @@ test("a host is taken out of traffic with a reason, and brought back", async () 
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/ns/shop/services?tab=hosts");
-  await page.getByRole("button", { name: "Begin maintenance" }).click();
+  await page.getByRole("button", { name: "Start maintenance" }).click();
   await page.getByLabel("Address").fill("10.0.7.1");
   await page.getByLabel("Reason").fill("new disk, until 14:00");
-  await page.getByRole("button", { name: "Take out of traffic" }).click();
+  await page.getByRole("button", { name: "Start", exact: true }).click();
   await page.getByRole("row", { name: /10\.0\.7\.1 new disk/ }).waitFor();
   await visitor.inspect("services-hosts");
   const kept = await stage.muster.call(
@@ -144,7 +144,7 @@ test("a host is taken out of traffic with a reason, and brought back", async () 
   expect(kept.maintenance).toBe("new disk, until 14:00");
 
   await page.getByRole("button", { name: "End maintenance of 10.0.7.1" }).click();
-  await page.getByText("No host is in maintenance").waitFor();
+  await page.getByText("No hosts in maintenance").waitFor();
   visitor.expectNoComplaints();
 });
 
@@ -186,12 +186,12 @@ test("instances are picked, and one is looked at beside the others", async () =>
   await page.getByText("6 instances").waitFor();
   await page.getByLabel("Selector").fill("version in (");
   await page.getByLabel("Selector").press("Enter");
-  await page.getByText(/is no selector/).waitFor();
+  await page.getByText("invalid-parameter").waitFor();
   await page.getByRole("button", { name: "Clear" }).click();
 
   await page.getByRole("button", { name: "critical 1" }).click();
   await page.getByRole("link", { name: "checkout-13" }).click();
-  await page.getByRole("heading", { name: "Health so far" }).waitFor();
+  await page.getByRole("heading", { name: "Health history" }).waitFor();
   await page.getByRole("button", { name: "all", exact: true }).click();
   await visitor.inspect("service-instance");
   visitor.expectNoComplaints();
@@ -202,12 +202,12 @@ test("traffic is shifted between two versions in one step", async () => {
   const { page } = visitor;
   await visitor.go("/ns/shop/services/payment?tab=weights");
   await page.getByRole("button", { name: "Split by version" }).click();
-  const slider = page.getByLabel("Percent of the traffic to version=2.0");
+  const slider = page.getByLabel("Traffic percentage for version=2.0");
   await slider.fill("90");
-  await page.getByText("90 %").first().waitFor();
+  await page.getByText("90%").first().waitFor();
   await visitor.inspect("service-weights");
   await page.getByRole("button", { name: "Save" }).click();
-  await page.getByText("All consumers get the new weights").waitFor();
+  await page.getByText("Weights saved").waitFor();
   const settings = await stage.muster.call("GET", "namespaces/shop/services/payment");
   expect(settings.weights).toEqual([
     { where: "version=2.0", weight: 9 },
@@ -216,9 +216,9 @@ test("traffic is shifted between two versions in one step", async () => {
 
   await slider.fill("50");
   await stage.muster.call("PUT", "namespaces/shop/services/payment/weights", { weights: [] });
-  await page.getByText("Somebody has changed the settings").waitFor();
-  await page.getByRole("button", { name: "Show what is there now" }).click();
-  await page.getByText("Every instance has the weight that it asks for").waitFor();
+  await page.getByText("Someone else changed these settings").waitFor();
+  await page.getByRole("button", { name: "Load latest" }).click();
+  await page.getByText("No weight overrides").waitFor();
   visitor.expectNoComplaints();
 });
 
@@ -242,14 +242,14 @@ test("settings are saved with what others set beside them", async () => {
     weights: [{ where: "version=2.1", weight: 5 }],
   });
 
-  await page.getByRole("button", { name: "Set everything back" }).click();
+  await page.getByRole("button", { name: "Reset to defaults" }).click();
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel("Type payment to confirm").fill("payment");
   await stage.muster.call("PUT", "namespaces/shop/services/payment", { owner: "team-ops" });
   await dialog.getByText("Owner: team-ops").waitFor();
-  expect(await dialog.getByRole("button", { name: "Set back" }).isDisabled()).toBe(true);
+  expect(await dialog.getByRole("button", { name: "Reset" }).isDisabled()).toBe(true);
   await dialog.getByRole("button", { name: "Continue anyway" }).click();
-  await dialog.getByRole("button", { name: "Set back" }).click();
+  await dialog.getByRole("button", { name: "Reset" }).click();
   await dialog.waitFor({ state: "detached" });
   expect(await stage.muster.call("GET", "namespaces/shop/services/payment")).toMatchObject({
     owner: "",
@@ -293,12 +293,12 @@ test("a drain is proven once the last subscriber has said that it knows", async 
   const told = await waiting;
   expect(await told.text()).not.toContain("cart-1");
 
-  const proof = page.getByRole("group", { name: "Who knows of the drain" });
-  await proof.getByText("waits for frontend-late").waitFor();
+  const proof = page.getByRole("group", { name: "Drain progress" });
+  await proof.getByText("waiting for frontend-late").waitFor();
   await visitor.inspect("service-drain");
   const next = poll(told.headers.get("ETag") ?? "");
   // A node that has just started cannot know for a minute whom it told before.
-  await page.getByText("Drained: it can be stopped").waitFor({ timeout: 80_000 });
+  await page.getByText("Drained: safe to stop").waitFor({ timeout: 80_000 });
 
   await page.getByRole("button", { name: "Undo drain" }).click();
   expect(await (await next).text()).toContain("cart-1");

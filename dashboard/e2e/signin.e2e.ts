@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { beforeAll, describe, expect, test } from "vitest";
 import { Stage } from "./stage";
 
 const stage = Stage.of(
@@ -141,23 +141,23 @@ test("a user signs in by name, and chooses a password of their own", async () =>
   const { page } = visitor;
   await page.goto(stage.url);
   const signIn = async (secret: string) => {
-    await page.getByLabel("Name").fill("mary");
+    await page.getByLabel("Username").fill("mary");
     await page.getByLabel("Password").fill(secret);
     await page.keyboard.press("Enter");
   };
   await signIn("guessed");
-  await page.getByText("no user has this name and this password").waitFor();
+  await page.getByText("wrong-password").waitFor();
   await visitor.inspect("sign-in-user");
   await signIn(String(password));
   await page.getByRole("heading", { level: 1, name: "Overview" }).waitFor();
 
   await page.getByRole("button", { name: "mary" }).click();
   await page.getByRole("button", { name: "Change password" }).click();
-  await page.getByLabel("Password until now").fill(String(password));
+  await page.getByLabel("Current password").fill(String(password));
   await page.getByLabel("New password").fill("correct horse battery");
   await visitor.inspect("change-password");
   await page.getByRole("button", { name: "Change", exact: true }).click();
-  await page.getByText("Your password is changed").waitFor();
+  await page.getByText("Password changed").waitFor();
   await page.reload();
   await page.getByRole("button", { name: "mary" }).click();
   await page.getByRole("button", { name: "Sign out" }).click();
@@ -174,10 +174,10 @@ test("administrators do not lock themselves out", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await page.goto(`${stage.url}/#/access?tab=users`);
-  await page.getByLabel("Name").fill("ada");
+  await page.getByLabel("Username").fill("ada");
   await page.getByLabel("Password").fill(String(password));
   await page.keyboard.press("Enter");
-  const drawn = page.getByRole("checkbox", { name: "New password" });
+  const drawn = page.getByRole("checkbox", { name: "Reset password" });
   await page.getByRole("button", { name: "Edit bill" }).click();
   await drawn.waitFor();
   await page.getByRole("button", { name: "Cancel" }).click();
@@ -188,5 +188,104 @@ test("administrators do not lock themselves out", async () => {
   await visitor.inspect("access-own-user");
   await page.getByRole("button", { name: "Cancel" }).click();
   await page.getByRole("button", { name: "Delete ada" }).click();
-  await page.getByText("This is you: you are out at once").waitFor();
+  await page.getByText("This is your own account").waitFor();
+});
+
+describe("permissions", () => {
+  const lock = "/ns/ops/coordination/locks/orders";
+  const instance = "/ns/ops/services/cart?instance=cart-1";
+  let admin: Record<string, string>;
+  const put = (path: string, body?: unknown, headers = {}) =>
+    stage.muster.call("PUT", path, body, { ...admin, ...headers });
+
+  beforeAll(async () => {
+    admin = { Authorization: `Bearer ${await stage.muster.firstToken()}` };
+    await put("namespaces/ops");
+    await put("namespaces/ops/configs/app.yaml", "a: 1");
+    await put("namespaces/ops/services/cart/instances/cart-1", {
+      address: "10.0.0.1",
+      port: 80,
+      ttlSeconds: 600,
+    });
+    await put("namespaces/ops/services/cart", { weights: [{ where: "version=2", weight: 5 }] });
+    await put("namespaces/ops/counters/sold", { value: 41 });
+    await put("hosts/10.0.0.9/maintenance", { reason: "new disk" });
+    await put("tree/job", "nightly");
+    const { id, secret } = await stage.muster.call(
+      "POST",
+      "sessions",
+      { owner: "billing", ttlSeconds: 600 },
+      admin,
+    );
+    await put(`namespaces/ops/locks/orders/claims/${String(id)}`, undefined, {
+      "Muster-Session-Secret": String(secret),
+    });
+  });
+
+  /** A browser that is signed in with a new token that has a single grant. */
+  async function signedIn(name: string, verbs: readonly string[], on: string) {
+    await put(`access/roles/${name}`, { grants: [{ verbs, on }] });
+    const { token } = await stage.muster.call(
+      "POST",
+      "access/tokens",
+      { name, roles: [name] },
+      admin,
+    );
+    const visitor = await stage.visitor();
+    await visitor.page.request.post(`${stage.url}/api/v1/access/session`, { data: { token } });
+    return visitor;
+  }
+
+  test("a reader is offered no action that changes anything", async () => {
+    const visitor = await signedIn("viewer", ["read"], "/");
+    const main = visitor.page.getByRole("main");
+    const actions = main.getByRole("button", {
+      name: /^(Add|Change|Create|Delete|Deregister|Drain|Edit|End|Force|New|Raise|Remove|Reset|Save|Set|Start)/,
+    });
+    for (const [path, content] of [
+      [instance, "Registration"],
+      ["/ns/ops/services/cart?tab=weights", "version=2"],
+      ["/ns/ops/services/cart?tab=settings", "Protection threshold"],
+      ["/ns/ops/services?tab=hosts", "new disk"],
+      [lock, "billing"],
+      ["/ns/ops/coordination/counters", "sold"],
+      ["/ns/ops/coordination/counters/sold", "Value at revision"],
+      ["/ns/ops/coordination/barriers/migration", "not raised"],
+      ["/tree/job", "nightly"],
+      ["/cluster", "Data budget"],
+    ] as const) {
+      await visitor.go(path);
+      await main.getByText(content).waitFor();
+      expect(await actions.allInnerTexts(), path).toEqual([]);
+    }
+    visitor.expectNoComplaints();
+  });
+
+  test("a namespace grant offers its own actions and no cluster-wide ones", async () => {
+    const visitor = await signedIn("deployer", ["read", "register"], "/namespaces/op*");
+    const { page } = visitor;
+    await visitor.go(instance);
+    await page.getByRole("button", { name: "Drain" }).waitFor();
+    expect(await page.getByRole("button", { name: "maintenance" }).count()).toBe(0);
+    const tabs = () => page.getByRole("tab").allInnerTexts();
+    await visitor.go("/ns/ops/services");
+    await expect.poll(tabs).toEqual(["Services"]);
+    await visitor.go("/events?tab=configs");
+    await page.getByRole("link", { name: "ops/app.yaml" }).waitFor();
+    expect(await tabs()).toEqual(["Live", "Configuration changes"]);
+  });
+
+  test("a signed-in user is not asked for a name, and a stored one is not sent", async () => {
+    const visitor = await signedIn("oncall", ["read", "admin"], "/namespaces/ops");
+    const { page } = visitor;
+    await page.addInitScript(() => localStorage.setItem("muster.author", "previous user"));
+    await visitor.go(lock);
+    await page.getByRole("button", { name: "Force release" }).click();
+    await page.getByLabel("Type orders to confirm").fill("orders");
+    expect(await page.getByLabel("Your name").count()).toBe(0);
+    await page.keyboard.press("Enter");
+    await page.getByText("No holders.").waitFor();
+    const { records } = await stage.muster.call("GET", "audit/acts?limit=1", undefined, admin);
+    expect(records).toMatchObject([{ subject: "namespaces/ops/locks/orders", author: "oncall" }]);
+  });
 });

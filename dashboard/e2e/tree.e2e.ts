@@ -25,7 +25,7 @@ test("a node is created, edited against what others write, and deleted with all 
   const { page } = visitor;
   const { muster } = stage;
   await visitor.go("/tree");
-  await page.getByRole("button", { name: "Create a child" }).click();
+  await page.getByRole("button", { name: "Create child" }).click();
   await page.getByLabel("Name", { exact: true }).fill("jobs/nightly");
   await page.getByLabel("Data", { exact: true }).fill('{"at":3,"shards":[1,2]}');
   await page.getByRole("button", { name: "Create", exact: true }).click();
@@ -35,9 +35,9 @@ test("a node is created, edited against what others write, and deleted with all 
   await page.getByRole("button", { name: "Edit" }).click();
   await muster.call("PUT", "tree/jobs/nightly", '{"at":5}');
   await page.getByLabel("New data").fill('{"at":4}');
-  await page.getByLabel("What is there now").getByText('"at": 5').waitFor();
+  await page.getByLabel("Current data").getByText('"at": 5').waitFor();
   await visitor.inspect("tree-overtaken");
-  await page.getByRole("button", { name: "Go on with mine" }).click();
+  await page.getByRole("button", { name: "Keep my changes" }).click();
   await page.getByRole("button", { name: "Save" }).click();
   await page.getByText('"at": 4').waitFor();
   expect(await muster.call("GET", "tree/jobs/nightly")).toEqual({ at: 4 });

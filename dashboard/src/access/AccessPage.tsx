@@ -3,7 +3,7 @@ import { useMe } from "../api/me";
 import { Screen } from "../ui/Page";
 import { UrlTabs } from "../ui/UrlTabs";
 import "./access.css";
-import { Ask } from "./Ask";
+import { AccessCheck } from "./AccessCheck";
 import { Roles } from "./Roles";
 import { Tokens } from "./Tokens";
 import { Users } from "./Users";
@@ -18,9 +18,10 @@ export function AccessPage() {
           isInline
           component="p"
           variant="info"
-          title="This node lets in everybody on its machine, without a token"
+          title="Authentication is not required on localhost"
         >
-          Nobody else reaches it. Nodes that others can reach ask for a token.
+          This node listens on loopback only. Nodes that listen on other addresses require
+          authentication.
         </Alert>
       )}
       {lets === "everybody" && (
@@ -28,9 +29,9 @@ export function AccessPage() {
           isInline
           component="p"
           variant="warning"
-          title="This node lets everybody who reaches it do everything"
+          title="Authentication is disabled: every client has full access"
         >
-          Without <code>muster.insecure.no-tokens</code> it would ask for a token.
+          Remove <code>muster.insecure.no-tokens</code> to require authentication.
         </Alert>
       )}
       <UrlTabs
@@ -39,7 +40,7 @@ export function AccessPage() {
           { key: "tokens", title: "Tokens", content: () => <Tokens /> },
           { key: "users", title: "Users", content: () => <Users /> },
           { key: "roles", title: "Roles", content: () => <Roles /> },
-          { key: "ask", title: "Who may?", content: () => <Ask /> },
+          { key: "ask", title: "Check access", content: () => <AccessCheck /> },
         ]}
       />
     </Screen>

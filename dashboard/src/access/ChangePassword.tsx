@@ -15,20 +15,20 @@ export function ChangePassword({ name, onClose }: { name: string; onClose: () =>
   const changing = useMutation({
     mutationFn: () => changePassword({ old, password }),
     onSuccess: () => {
-      notify("Your password is changed");
+      notify("Password changed");
       onClose();
     },
   });
   return (
     <FormDialog
-      title="Change your password"
+      title="Change password"
       action="Change"
       isReady={old !== "" && password.length >= CHARACTERS_MIN}
       doing={changing}
       onSubmit={changing.mutate}
       onClose={onClose}
     >
-      <FormGroup label="Password until now" fieldId="password-old" isRequired>
+      <FormGroup label="Current password" fieldId="password-old" isRequired>
         <TextInput
           id="password-old"
           type="password"
@@ -45,10 +45,7 @@ export function ChangePassword({ name, onClose }: { name: string; onClose: () =>
           value={password}
           onChange={(_, value) => setPassword(value)}
         />
-        <Hint>
-          {CHARACTERS_MIN} characters or more, of any kind: some words that nobody else puts
-          together. You stay signed in here, and nowhere else.
-        </Hint>
+        <Hint>At least {CHARACTERS_MIN} characters. Your other sessions will be signed out.</Hint>
       </FormGroup>
       {/* So that the browser knows whose password it is to remember. */}
       <input hidden readOnly autoComplete="username" value={name} />

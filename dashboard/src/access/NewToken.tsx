@@ -5,7 +5,7 @@ import { FormDialog } from "../ui/FormDialog";
 import { NameField } from "../ui/NameField";
 import { createToken } from "./api";
 import { ChosenRoles } from "./ChosenRoles";
-import { Told } from "./Told";
+import { CredentialDialog } from "./CredentialDialog";
 
 const DAY_SECONDS = 86_400;
 const TERMS = [
@@ -33,7 +33,12 @@ export function NewToken({ onClose }: { onClose: () => void }) {
   });
   if (creating.data) {
     return (
-      <Told what="token" name={creating.data.name} secret={creating.data.token} onClose={onClose} />
+      <CredentialDialog
+        what="token"
+        name={creating.data.name}
+        secret={creating.data.token}
+        onClose={onClose}
+      />
     );
   }
   return (
@@ -47,7 +52,7 @@ export function NewToken({ onClose }: { onClose: () => void }) {
     >
       <NameField
         id="token-name"
-        label="Whose is it?"
+
         placeholder="ci"
         value={name}
         onChange={setName}

@@ -42,7 +42,7 @@ export function RoleForm({ role, onClose }: { role?: Role; onClose: () => void }
         holders: holders.split("\n").flatMap((line) => line.trim() || []),
       }),
     onSuccess: () => {
-      notify(role === undefined ? `The role ${name} is there` : `The role ${name} is changed`);
+      notify(role === undefined ? `Role ${name} created` : `Role ${name} updated`);
       void client.invalidateQueries({ queryKey: ["access"] });
       onClose();
     },
@@ -67,7 +67,7 @@ export function RoleForm({ role, onClose }: { role?: Role; onClose: () => void }
           id="role-name"
           placeholder="payment"
           value={name}
-          fault={isTaken ? "There is a role of this name already." : ""}
+          fault={isTaken ? "A role with this name already exists." : ""}
           onChange={setName}
         />
       )}
@@ -78,7 +78,7 @@ export function RoleForm({ role, onClose }: { role?: Role; onClose: () => void }
           onChange={(_, value) => setDescription(value)}
         />
       </FormGroup>
-      <FormGroup label="Holders" fieldId="role-holders">
+      <FormGroup label="Bound identities" fieldId="role-holders">
         <TextArea
           id="role-holders"
           spellCheck={false}
@@ -88,8 +88,9 @@ export function RoleForm({ role, onClose }: { role?: Role; onClose: () => void }
           onChange={(_, value) => setHolders(value)}
         />
         <Hint>
-          Who has it without a token, one on a line: dns:payment.shop or uri:spiffe://… by a client
-          certificate, group:shop-devs by single sign-on, zookeeper:anyone by the port for ZooKeeper
+          Identities that get this role without a token, one per line: dns:payment.shop or
+          uri:spiffe://… (client certificate), group:shop-devs (single sign-on), zookeeper:anyone
+          (ZooKeeper port).
         </Hint>
       </FormGroup>
       {grants.map((grant, index) => (
@@ -111,7 +112,7 @@ export function RoleForm({ role, onClose }: { role?: Role; onClose: () => void }
             />
           }
         >
-          <FormGroup label="On" fieldId={`grant-on-${index}`}>
+          <FormGroup label="Resource" fieldId={`grant-on-${index}`}>
             <TextInput
               id={`grant-on-${index}`}
               spellCheck={false}
@@ -121,11 +122,11 @@ export function RoleForm({ role, onClose }: { role?: Role; onClose: () => void }
               onChange={(_, on) => change(index, { on })}
             />
             <Hint>
-              And all below: /namespaces/shop, /namespaces/shop/services/payment,
-              /namespaces/team-a-*
+              Includes everything under this path. Examples: /namespaces/shop,
+              /namespaces/shop/services/payment, /namespaces/team-a-*
             </Hint>
           </FormGroup>
-          <FormGroup role="group" label="Lets them" fieldId={`grant-verbs-${index}`}>
+          <FormGroup role="group" label="Permissions" fieldId={`grant-verbs-${index}`}>
             {VERBS.map(([verb, meaning]) => (
               <Checkbox
                 key={verb}
@@ -146,7 +147,7 @@ export function RoleForm({ role, onClose }: { role?: Role; onClose: () => void }
         </FormFieldGroup>
       ))}
       <Button variant="link" isInline onClick={() => setGrants([...grants, NEW])}>
-        Add a grant
+        Add grant
       </Button>
     </FormDialog>
   );

@@ -21,7 +21,7 @@ export function Roles() {
     <>
       <div className="muster-bar access-bar">
         <span className="muster-subtle">
-          A token or user may do what any of their roles gives, and nothing else.
+          Users and tokens have the combined permissions of their roles. Everything else is denied.
         </span>
         <span className="muster-spring" />
         <Button onClick={() => setDoing({ what: "save" })}>New role</Button>
@@ -32,15 +32,15 @@ export function Roles() {
             <Thead>
               <Tr>
                 <Th width={20}>Role</Th>
-                <Th>Gives</Th>
-                <Th screenReaderText="What can be done" />
+                <Th>Permissions</Th>
+                <Th screenReaderText="Actions" />
               </Tr>
             </Thead>
             <Tbody>
               {all.map((role) => (
                 <Tr key={role.name}>
                   <Td dataLabel="Role">
-                    {role.name} {role.builtIn && <Label isCompact>built in</Label>}
+                    {role.name} {role.builtIn && <Label isCompact>built-in</Label>}
                     <div className="muster-subtle">{role.description}</div>
                     {role.holders.map((holder) => (
                       <div key={holder} className="muster-mono">
@@ -48,8 +48,8 @@ export function Roles() {
                       </div>
                     ))}
                   </Td>
-                  <Td dataLabel="Gives">
-                    {role.grants.length === 0 && "nothing"}
+                  <Td dataLabel="Permissions">
+                    {role.grants.length === 0 && "none"}
                     {role.grants.map((grant, index) => (
                       <div key={index}>
                         {grant.verbs.join(", ")} on <span className="muster-mono">{grant.on}</span>
@@ -76,16 +76,16 @@ export function Roles() {
       )}
       {doing?.what === "delete" && (
         <ConfirmByName
-          title={`Delete the role ${doing.role.name}?`}
+          title={`Delete role ${doing.role.name}?`}
           name={doing.role.name}
           action="Delete"
           onConfirm={async () => {
             await deleteRole(doing.role.name);
-            notify(`The role ${doing.role.name} is deleted`);
+            notify(`Role ${doing.role.name} deleted`);
           }}
           onClose={close}
         >
-          <p>A role that a token or a user has stays until nobody has it.</p>
+          <p>A role cannot be deleted while it is assigned to a user or token.</p>
         </ConfirmByName>
       )}
     </>

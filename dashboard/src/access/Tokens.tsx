@@ -31,16 +31,16 @@ export function Tokens() {
         {(all) =>
           all.length === 0 ? (
             <Teach
-              title="Nobody has a token"
+              title="No tokens"
               curl={`curl -X POST $api/access/tokens -H 'Content-Type: application/json' -d '{"name":"ci","roles":["reader"]}'`}
             >
-              <p>Programs and people show one to nodes that others can reach.</p>
+              <p>Applications and scripts use tokens to authenticate to the API.</p>
               <p>{create}</p>
             </Teach>
           ) : (
             <>
               <div className="muster-bar access-bar">
-                <Find label="Find a token or role" value={search} onChange={setSearch} />
+                <Find label="Filter by name or role" value={search} onChange={setSearch} />
                 <span className="muster-spring" />
                 {create}
               </div>
@@ -57,19 +57,19 @@ export function Tokens() {
       {creating && <NewToken onClose={() => setCreating(false)} />}
       {deleting !== undefined && (
         <ConfirmByName
-          title={`Delete the token ${deleting}?`}
+          title={`Delete token ${deleting}?`}
           name={deleting}
           action="Delete"
           onConfirm={async () => {
             await deleteToken(deleting);
-            notify(`Nobody gets in by ${deleting} any more`);
+            notify(`Token ${deleting} deleted`);
           }}
           onClose={() => setDeleting(undefined)}
         >
           <p>
             {isOwn
-              ? "You are signed in with it: you are out at once, and need another one to come back."
-              : "Whoever uses it is refused from then on."}
+              ? "You are signed in with this token and will be signed out immediately."
+              : "Clients that use this token lose access immediately."}
           </p>
         </ConfirmByName>
       )}
@@ -94,7 +94,7 @@ function TokenTable({
             <Th>Last used</Th>
             <Th>Expires</Th>
             <Th>Created</Th>
-            <Th screenReaderText="What can be done" />
+            <Th screenReaderText="Actions" />
           </Tr>
         </Thead>
         <Tbody>

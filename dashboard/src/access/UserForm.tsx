@@ -7,7 +7,7 @@ import { NameField } from "../ui/NameField";
 import { notify } from "../ui/notices";
 import { saveUser, useUsers, type User } from "./api";
 import { ChosenRoles } from "./ChosenRoles";
-import { Told } from "./Told";
+import { CredentialDialog } from "./CredentialDialog";
 
 /** Creates a user, or changes what one may do; shows the password if one is drawn. */
 export function UserForm({ user, onClose }: { user?: User; onClose: () => void }) {
@@ -28,13 +28,20 @@ export function UserForm({ user, onClose }: { user?: User; onClose: () => void }
     onSuccess: ({ password }) => {
       void client.invalidateQueries({ queryKey: ["access"] });
       if (password === undefined) {
-        notify(`${name} is changed`);
+        notify(`User ${name} updated`);
         onClose();
       }
     },
   });
   if (saving.data?.password !== undefined) {
-    return <Told what="password" name={name} secret={saving.data.password} onClose={onClose} />;
+    return (
+      <CredentialDialog
+        what="password"
+        name={name}
+        secret={saving.data.password}
+        onClose={onClose}
+      />
+    );
   }
   return (
     <FormDialog
@@ -50,24 +57,24 @@ export function UserForm({ user, onClose }: { user?: User; onClose: () => void }
           id="user-name"
           placeholder="jane"
           value={name}
-          fault={isTaken ? "There is a user of this name already." : ""}
+          fault={isTaken ? "A user with this name already exists." : ""}
           onChange={setName}
         />
       )}
       <ChosenRoles id="user" chosen={chosen} onChange={setChosen} />
       {user !== undefined && !isOwn && (
-        <FormGroup role="group" label="Signing in" fieldId="user-access">
+        <FormGroup role="group" label="Account" fieldId="user-access">
           <Checkbox
             id="user-disabled"
             label="Disabled"
-            description="Keeps them out for now"
+            description="The user cannot sign in"
             isChecked={disabled}
             onChange={(_, checked) => setDisabled(checked)}
           />
           <Checkbox
             id="user-draw"
-            label="New password"
-            description="Draws one, for whoever has forgotten theirs"
+            label="Reset password"
+            description="Generates a new password and shows it once"
             isChecked={drawPassword}
             onChange={(_, checked) => setDrawPassword(checked)}
           />

@@ -35,16 +35,16 @@ export function Users() {
         {(all) =>
           all.length === 0 ? (
             <Teach
-              title="There are no users"
+              title="No users"
               curl={`curl -X PUT $api/access/users/jane -H 'Content-Type: application/json' -d '{"roles":["reader"]}'`}
             >
-              <p>People sign in with a name and a password, and what they do carries their name.</p>
+              <p>Users sign in with a password. Their changes are recorded under their username.</p>
               <p>{create}</p>
             </Teach>
           ) : (
             <>
               <div className="muster-bar access-bar">
-                <Find label="Find a user or role" value={search} onChange={setSearch} />
+                <Find label="Filter by name or role" value={search} onChange={setSearch} />
                 <span className="muster-spring" />
                 {create}
               </div>
@@ -63,19 +63,19 @@ export function Users() {
       )}
       {doing?.what === "delete" && (
         <ConfirmByName
-          title={`Delete the user ${doing.user.name}?`}
+          title={`Delete user ${doing.user.name}?`}
           name={doing.user.name}
           action="Delete"
           onConfirm={async () => {
             await deleteUser(doing.user.name);
-            notify(`${doing.user.name} is deleted`);
+            notify(`User ${doing.user.name} deleted`);
           }}
           onClose={close}
         >
           <p>
             {me?.kind === "user" && me.name === doing.user.name
-              ? "This is you: you are out at once, and somebody else has to let you in again."
-              : "They are signed out everywhere. What they did keeps their name."}
+              ? "This is your own account. You will be signed out and cannot sign in again."
+              : "All of the user's sessions end. Their name remains in the history and audit log."}
           </p>
         </ConfirmByName>
       )}
@@ -93,7 +93,7 @@ function UserTable({ users, onDo }: { users: readonly User[]; onDo: (doing: Doin
             <Th>Roles</Th>
             <Th>Last sign-in</Th>
             <Th>Created</Th>
-            <Th screenReaderText="What can be done" />
+            <Th screenReaderText="Actions" />
           </Tr>
         </Thead>
         <Tbody>

@@ -9,14 +9,14 @@ const HOLDERS_MAX = 10_000;
 
 /** What a role can give, with what it lets one do. */
 export const VERBS = [
-  ["read", "Read, and wait for changes"],
+  ["read", "Read and watch"],
   ["reveal", "Read secrets"],
   ["publish", "Change configuration"],
-  ["approve", "Approve the change requests of others"],
+  ["approve", "Review other users' change requests"],
   ["register", "Register instances"],
-  ["lock", "Use locks, elections and the like"],
-  ["write", "Write nodes of the tree, set how services are served"],
-  ["admin", "Namespaces, the cluster, force, access"],
+  ["lock", "Use locks, elections and other coordination primitives"],
+  ["write", "Write tree nodes, service settings and weights"],
+  ["admin", "Manage namespaces, the cluster and access; force operations"],
 ] as const;
 
 export function useTokens() {

@@ -4,15 +4,23 @@ import type { Schemas } from "./http";
 export type ConfigChange = Schemas["RecentChange"];
 export type ChangePage = Schemas["RecentChangePage"];
 
-/** What happened to the item, such as "created" and "rolled back to release 3". */
-export function deed(
-  change: Pick<Schemas["ReleaseLine"], "action" | "release" | "origin">,
-): string {
+type Release = Pick<Schemas["ReleaseLine"], "action" | "release" | "origin">;
+
+/** What a release did, for lists of releases: "created", "rolled back to release 3". */
+export function describeRelease(change: Release): string {
+  const action = describeAction(change);
+  return change.action === "rolled-back" ? `${action} to release ${change.origin ?? "?"}` : action;
+}
+
+/** The same without a release number, for lists that are numbered by revision. */
+export function describeAction(change: Release): string {
   switch (change.action) {
     case "published":
       return change.release === 1 ? "created" : "published";
     case "rolled-back":
-      return `rolled back to release ${change.origin ?? "?"}`;
+      return "rolled back";
+    case "described":
+      return "metadata updated";
     default:
       return change.action;
   }

@@ -1,5 +1,6 @@
 import { queryOptions, useQuery } from "@tanstack/react-query";
 import { get, type Schemas } from "./http";
+import { useCan } from "./permissions";
 import { every } from "./queries";
 
 /** How a member does, as it says itself. */
@@ -28,7 +29,7 @@ const STATUS = queryOptions({
 
 /** How the cluster does, as the node behind this page sees it; no other member is asked. */
 export function useClusterStatus() {
-  return useQuery(STATUS);
+  return useQuery({ ...STATUS, enabled: useCan("read", "/cluster") });
 }
 
 /** As {@link useClusterStatus}, and what all members say themselves: each poll asks every one. */

@@ -23,7 +23,7 @@ export function Agreement({ status }: { status: ClusterStatus }) {
     <section>
       <div className="cluster-title">
         <Title headingLevel="h2" size="lg">
-          Agreement
+          Consistency check
         </Title>
         <Button
           variant="secondary"
@@ -36,8 +36,8 @@ export function Agreement({ status }: { status: ClusterStatus }) {
         </Button>
       </div>
       <p className="muster-subtle">
-        Members that have applied the same position of the log must have the same state. They
-        compare themselves all the time, and one that differs stops itself.
+        Members at the same log index must have identical state. They compare checksums
+        continuously, and a member that diverges shuts down.
       </p>
       {isAsked && <Loaded query={digests}>{(found) => <Compared found={found} />}</Loaded>}
     </section>
@@ -60,7 +60,7 @@ function Compared({ found }: { found: AllNodes }) {
       <ul className="cluster-digests" aria-label="Digests">
         {found.nodes.map(({ name, digest }) => (
           <li key={name}>
-            {name} at position {digest === undefined ? "…" : whole(digest.applied)}{" "}
+            {name} at index {digest === undefined ? "…" : whole(digest.applied)}{" "}
             <code>{digest?.sha256}</code>
           </li>
         ))}
@@ -70,16 +70,16 @@ function Compared({ found }: { found: AllNodes }) {
 }
 
 function sentence(verdict: Verdict, { nodes, silentNodes }: AllNodes): string {
-  const silent = silentNodes.length === 0 ? "" : `; ${listed(silentNodes)} did not answer`;
+  const silent = silentNodes.length === 0 ? "" : `; ${listed(silentNodes)} did not respond`;
   const names = listed(nodes.map(({ name }) => name));
   switch (verdict) {
     case "agree":
       return `${names} have the same state${silent}`;
     case "differ":
-      return `The states differ: see “When a node stops itself” of the operations manual${silent}`;
+      return `State mismatch: see docs/operations.md for recovery${silent}`;
     case "other positions":
-      return `Not known: so much is written that each answered at a position of its own${silent}`;
+      return `Inconclusive: writes are in progress and members responded at different log indexes${silent}`;
     case "alone":
-      return `Not known: only ${names} answered`;
+      return `Inconclusive: only ${names} responded`;
   }
 }

@@ -1,6 +1,7 @@
 import { Button, Progress, ProgressVariant, Title } from "@patternfly/react-core";
 import { useState } from "react";
 import type { ClusterStatus } from "../api/cluster";
+import { Allowed } from "../ui/Allowed";
 import { bytes } from "../ui/numbers";
 import { useSettings } from "./api";
 import { SetBudget } from "./SetBudget";
@@ -18,24 +19,26 @@ export function Budget({ status }: { status: ClusterStatus }) {
         <Title headingLevel="h2" size="lg" id="budget">
           Data budget
         </Title>
-        <Button
-          variant="link"
-          isInline
-          isDisabled={settings.data === undefined}
-          onClick={() => setSetting(true)}
-        >
-          Change
-        </Button>
+        <Allowed verb="admin" on="/cluster">
+          <Button
+            variant="link"
+            isInline
+            isDisabled={settings.data === undefined}
+            onClick={() => setSetting(true)}
+          >
+            Change
+          </Button>
+        </Allowed>
       </div>
       <Progress
         value={Math.min(100, used * 100)}
-        label={`${(used * 100).toFixed(used < 0.1 ? 1 : 0)} %`}
+        label={`${(used * 100).toFixed(used < 0.1 ? 1 : 0)}%`}
         aria-labelledby="budget"
         {...(used > HIGH && { variant: ProgressVariant.warning })}
       />
       <p className="muster-subtle">
-        {bytes(status.dataBytes)} of {bytes(status.dataBudgetBytes)}. Above it nothing can be
-        created; deletions always pass.
+        {bytes(status.dataBytes)} of {bytes(status.dataBudgetBytes)} used. When the budget is
+        exhausted, new data is rejected. Deletes still succeed.
       </p>
       {setting && settings.data && (
         <SetBudget status={status} settings={settings.data} onClose={() => setSetting(false)} />

@@ -36,18 +36,18 @@ function Figures({ status }: { status: ClusterStatus }) {
   return (
     <div className="muster-figures">
       <Figure
-        name="Quorum"
+        name="Reachable"
         value={`${quorum.reachable} of ${quorum.members}`}
-        note={`${quorum.needed} needed, ${quorum.spare} to spare`}
+        note={`quorum ${quorum.needed}, ${quorum.spare} can fail`}
       />
       <Figure name="Leader" value={status.leader ?? "none"} note={`term ${whole(status.term)}`} />
-      <Figure name="Revision" value={whole(status.revision)} note="changes so far" />
+      <Figure name="Revision" value={whole(status.revision)} note="latest applied" />
       <Figure
         name="Data"
         value={bytes(status.dataBytes)}
-        note={`in ${counted(status.nodes, "node")} of the tree`}
+        note={counted(status.nodes, "tree node")}
       />
-      <Figure name="Sessions" value={whole(status.sessions)} note="alive" />
+      <Figure name="Sessions" value={whole(status.sessions)} note="active" />
     </div>
   );
 }

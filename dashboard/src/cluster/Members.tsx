@@ -23,7 +23,7 @@ export function Members({ status }: { status: ClusterStatus }) {
           <Th>Snapshot</Th>
           <Th>Free disk</Th>
           <Th>Version</Th>
-          <Th>Up for</Th>
+          <Th>Uptime</Th>
         </Tr>
       </Thead>
       <Tbody>
@@ -46,7 +46,7 @@ export function Members({ status }: { status: ClusterStatus }) {
                 <Own node={own} />
               ) : (
                 <Td dataLabel="Lag" colSpan={7} className="muster-subtle">
-                  {status.all === undefined ? "…" : "not known: it does not answer"}
+                  {status.all === undefined ? "…" : "no response"}
                 </Td>
               )}
             </Tr>
@@ -84,11 +84,11 @@ function Own({ node }: { node: NodeFigures }) {
       </Td>
       <Td dataLabel="Free disk">
         {diskBytes === undefined || diskFreeBytes === undefined
-          ? "not known"
+          ? "unknown"
           : `${bytes(diskFreeBytes)} of ${bytes(diskBytes)}`}
       </Td>
       <Td dataLabel="Version">{node.version}</Td>
-      <Td dataLabel="Up for">
+      <Td dataLabel="Uptime">
         <span title={new Date(startedMillis).toLocaleString()}>
           {duration(nowMillis - startedMillis)}
         </span>
@@ -98,8 +98,8 @@ function Own({ node }: { node: NodeFigures }) {
 }
 
 function Lag({ lag }: { lag: number | undefined }) {
-  if (lag === undefined) return <span className="muster-subtle">not known</span>;
-  if (lag === 0) return "level";
+  if (lag === undefined) return <span className="muster-subtle">unknown</span>;
+  if (lag === 0) return "in sync";
   const told = counted(lag, "entry", "entries");
   return lag > LAG_MAX ? <Label color="orange">{told}</Label> : told;
 }

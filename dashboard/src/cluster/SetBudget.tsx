@@ -34,7 +34,7 @@ export function SetBudget({ status, settings, onClose }: Props) {
     if (wanted === undefined) return;
     setBudget.mutate(wanted, {
       onSuccess: () => {
-        notify(`The data budget is ${bytes(wanted)}`);
+        notify(`Data budget set to ${bytes(wanted)}`);
         onClose();
       },
     });
@@ -43,8 +43,8 @@ export function SetBudget({ status, settings, onClose }: Props) {
   return (
     <FormDialog
       title="Data budget"
-      description="How much all data of the cluster may weigh. Each member holds all of it in memory."
-      action="Set"
+      description="The maximum size of all stored data. Every member holds a full copy in memory."
+      action="Save"
       isReady={wanted !== undefined}
       doing={setBudget}
       onSubmit={save}
@@ -78,8 +78,8 @@ export function SetBudget({ status, settings, onClose }: Props) {
           {wanted === undefined
             ? "1 MiB to 1 TiB"
             : wanted < status.dataBytes
-              ? `${bytes(status.dataBytes)} are used: nothing could be created`
-              : `${bytes(status.dataBytes)} are used`}
+              ? `${bytes(status.dataBytes)} in use: new data would be rejected`
+              : `${bytes(status.dataBytes)} in use`}
         </Hint>
       </FormGroup>
     </FormDialog>

@@ -2,6 +2,7 @@ import { Button, Label } from "@patternfly/react-core";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { call, type Schemas } from "../api/http";
+import { resourceIn, useCan } from "../api/permissions";
 import { ConfirmByName } from "../ui/ConfirmByName";
 import { Loaded, ProblemAlert } from "../ui/Loaded";
 import { notify } from "../ui/notices";
@@ -15,6 +16,7 @@ export function BarrierPage(of: PageOf) {
   const resource = resourceOf(of.namespace, "barriers", of.name);
   const [lifting, setLifting] = useState(false);
   const raising = useMutation({ mutationFn: () => call("PUT", resource) });
+  const canChange = useCan("lock", resourceIn(of.namespace, "barriers", of.name));
   const raised = barrier.data?.raised;
   return (
     <ThingScreen
@@ -26,6 +28,7 @@ export function BarrierPage(of: PageOf) {
         )
       }
       actions={
+        canChange &&
         barrier.data &&
         (raised ? (
           <Button onClick={() => setLifting(true)}>Lift</Button>
@@ -40,11 +43,10 @@ export function BarrierPage(of: PageOf) {
       <Loaded query={barrier}>
         {({ sinceMillis }) =>
           sinceMillis === undefined ? (
-            <p>Whoever comes passes at once.</p>
+            <p>Clients pass without waiting.</p>
           ) : (
             <p>
-              All who come wait here until somebody lifts it. It was raised{" "}
-              <When at={sinceMillis} />.
+              Clients wait until the barrier is lifted. It was raised <When at={sinceMillis} />.
             </p>
           )
         }
@@ -56,11 +58,11 @@ export function BarrierPage(of: PageOf) {
           action="Lift"
           onConfirm={async () => {
             await call("DELETE", resource);
-            notify(`${of.name} is lifted`);
+            notify(`Barrier ${of.name} lifted`);
           }}
           onClose={() => setLifting(false)}
         >
-          <p>All who wait there go on at once.</p>
+          <p>All waiting clients continue immediately.</p>
         </ConfirmByName>
       )}
     </ThingScreen>

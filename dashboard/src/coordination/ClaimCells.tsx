@@ -3,7 +3,7 @@ import { Td } from "@patternfly/react-table";
 import { counted } from "../ui/numbers";
 import { SessionLink } from "../ui/SessionLink";
 import { When } from "../ui/time";
-import type { Claim } from "./sync";
+import type { Claim, ReleaseHandler } from "./sync";
 
 /** Who it is: what the owner of the session is called, and the way to the session. */
 export function Who({ claim: { owner, session } }: { claim: Pick<Claim, "owner" | "session"> }) {
@@ -25,11 +25,11 @@ export function How({ claim: { mode, permits } }: { claim: Claim }) {
 export function LastCells({
   claim,
   action,
-  onTake,
+  onRelease,
 }: {
   claim: Claim;
   action: string;
-  onTake: (claim: Claim) => void;
+  onRelease: ReleaseHandler;
 }) {
   return (
     <>
@@ -40,9 +40,11 @@ export function LastCells({
         <When at={claim.sinceMillis} />
       </Td>
       <Td isActionCell>
-        <Button variant="link" isDanger isInline onClick={() => onTake(claim)}>
-          {action}
-        </Button>
+        {onRelease && (
+          <Button variant="link" isDanger isInline onClick={() => onRelease(claim)}>
+            {action}
+          </Button>
+        )}
       </Td>
     </>
   );

@@ -1,6 +1,7 @@
 import { Badge, Button, Tab, Tabs, TabTitleText } from "@patternfly/react-core";
 import { useMemo, useState } from "react";
 import { Link, useHref, useParams } from "react-router";
+import { resourceIn, usePermissions } from "../api/permissions";
 import { Find } from "../ui/Find";
 import { inSight } from "../ui/inSight";
 import { Loaded } from "../ui/Loaded";
@@ -12,7 +13,7 @@ import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { useListing } from "./api";
 import { columnsOf, type Named } from "./columns";
 import { CreateThing, isCreatable } from "./CreateThing";
-import { addressOf, isKind, KINDS, namespaceResource, type Kind } from "./kinds";
+import { addressOf, ALL_KINDS, isKind, KINDS, namespaceResource, type Kind } from "./kinds";
 import { TEACHING } from "./teaching";
 import "./coordination.css";
 
@@ -22,22 +23,28 @@ const LISTING = "coordination-listing";
 /** What the programs of a namespace agree by, a list of each kind. */
 export function CoordinationPage() {
   const { namespace = "", kind: named } = useParams();
-  const kind = isKind(named) ? named : "locks";
+  const { can, canWithin } = usePermissions();
+  const readable = ALL_KINDS.filter((each) => can("read", resourceIn(namespace, each)));
+  const kind = isKind(named) ? named : (readable[0] ?? "locks");
   const [creating, setCreating] = useState(false);
   const { one } = KINDS[kind];
   return (
     <Screen
       title="Coordination"
       actions={
-        isCreatable(kind) && (
-          <Button onClick={() => setCreating(true)}>
-            {kind === "barriers" ? "Raise a barrier" : `New ${one}`}
-          </Button>
+        isCreatable(kind) &&
+        canWithin("lock", resourceIn(namespace, kind)) && (
+          <Button onClick={() => setCreating(true)}>New {one}</Button>
         )
       }
     >
-      <Tabs component="nav" activeKey={kind} aria-label="Kinds" className="coordination-tabs">
-        {(Object.keys(KINDS) as Kind[]).map((each) => (
+      <Tabs
+        component="nav"
+        activeKey={kind}
+        aria-label="Coordination primitives"
+        className="coordination-tabs"
+      >
+        {readable.map((each) => (
           <KindTab key={each} eventKey={each} namespace={namespace} isChosen={each === kind} />
         ))}
       </Tabs>
@@ -81,7 +88,7 @@ function KindTab({
 function Listing({ namespace, kind }: { namespace: string; kind: Kind }) {
   const listing = useListing(namespace, kind);
   const [words, setWords] = useUrlState("search");
-  const { name, one } = KINDS[kind];
+  const { name } = KINDS[kind];
   const entries = listing.data?.entries;
   const found = useMemo(() => {
     const wanted = words.trim().toLowerCase();
@@ -109,9 +116,9 @@ function Listing({ namespace, kind }: { namespace: string; kind: Kind }) {
         ) : (
           <>
             <div className="coordination-bar">
-              <Find label={`Find a ${one}`} value={words} onChange={setWords} />
+              <Find label={`Filter ${name.toLowerCase()}`} value={words} onChange={setWords} />
               {!complete && (
-                <span className="muster-subtle">The first {whole(entries.length)} are listed.</span>
+                <span className="muster-subtle">Showing the first {whole(entries.length)}.</span>
               )}
             </div>
             <VirtualTable label={name} rows={found} columns={columns} keyOf={(each) => each.name} />

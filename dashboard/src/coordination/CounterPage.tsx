@@ -10,6 +10,7 @@ import {
 } from "@patternfly/react-core";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
+import { resourceIn, useCan } from "../api/permissions";
 import { ConfirmByName } from "../ui/ConfirmByName";
 import { Loaded, ProblemAlert } from "../ui/Loaded";
 import { notify } from "../ui/notices";
@@ -23,12 +24,14 @@ export function CounterPage(of: PageOf) {
   const counter = useCounter(of.namespace, of.name);
   const [deleting, setDeleting] = useState(false);
   const resource = resourceOf(of.namespace, "counters", of.name);
+  const canChange = useCan("lock", resourceIn(of.namespace, "counters", of.name));
   const revision = counter.data?.revision ?? 0;
   return (
     <ThingScreen
       of={of}
       kind="counters"
       actions={
+        canChange &&
         revision > 0 && (
           <Button variant="secondary" isDanger onClick={() => setDeleting(true)}>
             Delete
@@ -40,11 +43,11 @@ export function CounterPage(of: PageOf) {
         {(shown) => (
           <Card isCompact className="coordination-counter">
             <CardTitle component="h2">
-              {shown.revision === 0 ? "Not set" : `Value, by revision ${whole(shown.revision)}`}
+              {shown.revision === 0 ? "Not set" : `Value at revision ${whole(shown.revision)}`}
             </CardTitle>
             <CardBody>
               <p className="coordination-value">{grouped(shown.value)}</p>
-              <Change counter={shown} resource={resource} />
+              {canChange && <Change counter={shown} resource={resource} />}
             </CardBody>
           </Card>
         )}
@@ -55,11 +58,11 @@ export function CounterPage(of: PageOf) {
           name={of.name}
           action="Delete"
           revision={revision}
-          meanwhile={() => `It is ${grouped(counter.data.value)} now.`}
+          meanwhile={() => `The value is now ${grouped(counter.data.value)}.`}
           onConfirm={(ifRevision) => call("DELETE", resource, { ifRevision })}
           onClose={() => setDeleting(false)}
         >
-          <p>It is 0 then, and numbers that were drawn from it are drawn again.</p>
+          <p>The counter restarts at 0, so earlier values may be issued again.</p>
         </ConfirmByName>
       )}
     </ThingScreen>
@@ -75,7 +78,7 @@ function Change({ counter, resource }: { counter: Counter; resource: string }) {
         ? setCounter(resource, number, counter.revision)
         : addToCounter(resource, number),
     onSuccess: () => {
-      notify(`${counter.name} is changed`);
+      notify(`Counter ${counter.name} updated`);
       setNumber("");
     },
   });
@@ -91,7 +94,7 @@ function Change({ counter, resource }: { counter: Counter; resource: string }) {
         <InputGroupItem isFill>
           <TextInput
             aria-label="Number"
-            placeholder="A whole number"
+            placeholder="Integer"
             inputMode="numeric"
             value={number}
             onChange={(_, value) => setNumber(value.trim())}

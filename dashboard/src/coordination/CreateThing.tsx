@@ -52,8 +52,8 @@ export function CreateThing({
   const isBarrier = kind === "barriers";
   return (
     <FormDialog
-      title={isBarrier ? "Raise a barrier" : `New ${KINDS[kind].one}`}
-      description={isBarrier && "All who come wait there until it is lifted."}
+      title={`New ${KINDS[kind].one}`}
+      description={isBarrier && "Clients wait until the barrier is lifted."}
       action={isBarrier ? "Raise" : "Create"}
       isReady={name !== "" && !isTaken && /^-?\d+$/.test(number)}
       doing={creating}
@@ -71,7 +71,7 @@ export function CreateThing({
         />
         {isTaken && (
           <Hint variant="error">
-            {isBarrier ? "It is raised already." : "There is one already."}
+            {isBarrier ? "This barrier is already raised." : "This name is already in use."}
           </Hint>
         )}
       </FormGroup>

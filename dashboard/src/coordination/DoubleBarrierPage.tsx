@@ -21,7 +21,7 @@ export function DoubleBarrierPage(of: PageOf) {
           <Label color={barrier.data.open ? "blue" : "grey"}>
             {barrier.data.open
               ? "open"
-              : `${whole(barrier.data.members.length)} of ${whole(barrier.data.needed)} have come`}
+              : `${whole(barrier.data.members.length)} of ${whole(barrier.data.needed)} arrived`}
           </Label>
         )
       }
@@ -29,14 +29,14 @@ export function DoubleBarrierPage(of: PageOf) {
       <Loaded query={barrier}>
         {({ members }) =>
           members.length === 0 ? (
-            <Nothing>Nobody is here.</Nothing>
+            <Nothing>No members.</Nothing>
           ) : (
             <Table aria-label="Members" variant="compact">
               <Thead>
                 <Tr>
                   <Th width={40}>Session</Th>
                   <Th>State</Th>
-                  <Th>Came</Th>
+                  <Th>Arrived</Th>
                 </Tr>
               </Thead>
               <Tbody>
@@ -47,10 +47,10 @@ export function DoubleBarrierPage(of: PageOf) {
                     </Td>
                     <Td dataLabel="State">
                       <Label isCompact color={inside ? "blue" : "orange"}>
-                        {inside ? "inside" : "waits"}
+                        {inside ? "entered" : "waiting"}
                       </Label>
                     </Td>
-                    <Td dataLabel="Came">
+                    <Td dataLabel="Arrived">
                       <When at={enteredMillis} />
                     </Td>
                   </Tr>

@@ -8,29 +8,29 @@ import { Section } from "./Section";
 export function Forced({ records }: { records: readonly Schemas["ActShown"][] }) {
   if (records.length === 0) return null;
   return (
-    <Section title="Taken away by force">
-      <Table aria-label="Taken away by force" variant="compact">
+    <Section title="Forced releases">
+      <Table aria-label="Forced releases" variant="compact">
         <Thead>
           <Tr>
-            <Th width={15}>When</Th>
-            <Th width={15}>By</Th>
-            <Th>Why</Th>
-            <Th width={20}>From session</Th>
+            <Th width={15}>Time</Th>
+            <Th width={15}>User</Th>
+            <Th>Reason</Th>
+            <Th width={20}>Session</Th>
           </Tr>
         </Thead>
         <Tbody>
           {records.map(({ id, atMillis, author, message, from, facts }) => (
             <Tr key={id}>
-              <Td dataLabel="When">
+              <Td dataLabel="Time">
                 <When at={atMillis} />
               </Td>
-              <Td dataLabel="By" title={`from ${from}`}>
+              <Td dataLabel="User" title={`from ${from}`}>
                 {author || from}
               </Td>
-              <Td dataLabel="Why" className="muster-message" modifier="breakWord">
+              <Td dataLabel="Reason" className="muster-message" modifier="breakWord">
                 {message || <span className="muster-subtle">–</span>}
               </Td>
-              <Td dataLabel="From session">
+              <Td dataLabel="Session">
                 {facts.session !== undefined && <SessionLink id={facts.session} />}
               </Td>
             </Tr>

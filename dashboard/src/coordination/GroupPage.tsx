@@ -24,7 +24,7 @@ export function GroupPage(of: PageOf) {
       <Loaded query={group}>
         {({ members, total }) =>
           members.length === 0 ? (
-            <Nothing>It has no members.</Nothing>
+            <Nothing>No members.</Nothing>
           ) : (
             <>
               <Table aria-label="Members" variant="compact">
@@ -33,7 +33,7 @@ export function GroupPage(of: PageOf) {
                     <Th width={20}>Member</Th>
                     <Th width={20}>Session</Th>
                     <Th width={15}>Joined</Th>
-                    <Th>What it says</Th>
+                    <Th>Data</Th>
                   </Tr>
                 </Thead>
                 <Tbody>
@@ -46,7 +46,7 @@ export function GroupPage(of: PageOf) {
                       <Td dataLabel="Joined">
                         <When at={joinedMillis} />
                       </Td>
-                      <Td dataLabel="What it says">
+                      <Td dataLabel="Data">
                         {data == null ? (
                           <span className="muster-subtle">–</span>
                         ) : (
@@ -58,7 +58,7 @@ export function GroupPage(of: PageOf) {
                 </Tbody>
               </Table>
               {members.length < total && (
-                <Nothing>The first {whole(members.length)} are listed.</Nothing>
+                <Nothing>Showing the first {whole(members.length)}.</Nothing>
               )}
             </>
           )

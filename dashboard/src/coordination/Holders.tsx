@@ -2,22 +2,22 @@ import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import { whole } from "../ui/numbers";
 import { How, LastCells, Who } from "./ClaimCells";
 import { Nothing, Section } from "./Section";
-import type { Claim, Sync } from "./sync";
+import type { ReleaseHandler, Sync } from "./sync";
 
-export function Holders({ sync, onTake }: { sync: Sync; onTake: (claim: Claim) => void }) {
+export function Holders({ sync, onRelease }: { sync: Sync; onRelease: ReleaseHandler }) {
   const { holders, holdersTotal } = sync;
   return (
     <Section title={holdersTotal > 1 ? `Holders (${whole(holdersTotal)})` : "Holder"}>
       {holders.length === 0 ? (
-        <Nothing>Nobody holds it.</Nothing>
+        <Nothing>No holders.</Nothing>
       ) : (
         <Table aria-label="Holders" variant="compact">
           <Thead>
             <Tr>
-              <Th width={25}>Who</Th>
-              <Th width={10}>How</Th>
-              <Th width={15} title="Writes that carry it happen only while it is held">
-                Token
+              <Th width={25}>Owner</Th>
+              <Th width={10}>Mode</Th>
+              <Th width={15} title="Writes with this token succeed only while the claim is held">
+                Fencing token
               </Th>
               <Th>Note</Th>
               <Th width={15}>Since</Th>
@@ -27,21 +27,21 @@ export function Holders({ sync, onTake }: { sync: Sync; onTake: (claim: Claim) =
           <Tbody>
             {holders.map((claim) => (
               <Tr key={claim.session}>
-                <Td dataLabel="Who" modifier="breakWord">
+                <Td dataLabel="Owner" modifier="breakWord">
                   <Who claim={claim} />
                 </Td>
-                <Td dataLabel="How">
+                <Td dataLabel="Mode">
                   <How claim={claim} />
                 </Td>
-                <Td dataLabel="Token">{claim.token}</Td>
-                <LastCells claim={claim} action="Take away" onTake={onTake} />
+                <Td dataLabel="Fencing token">{claim.token}</Td>
+                <LastCells claim={claim} action="Force release" onRelease={onRelease} />
               </Tr>
             ))}
           </Tbody>
         </Table>
       )}
       {holders.length < holdersTotal && (
-        <Nothing>The first {whole(holders.length)} are listed.</Nothing>
+        <Nothing>Showing the first {whole(holders.length)}.</Nothing>
       )}
     </Section>
   );

@@ -14,20 +14,20 @@ import { When } from "../ui/time";
 import { Who } from "./ClaimCells";
 import { Json } from "./Json";
 import { Nothing, Section } from "./Section";
-import type { Claim } from "./sync";
+import type { Claim, ReleaseHandler } from "./sync";
 
 /** Who leads, since when, and what it tells of itself. */
 export function Leader({
   leader,
-  onTake,
+  onRelease,
 }: {
   leader: Claim | undefined;
-  onTake: (claim: Claim) => void;
+  onRelease: ReleaseHandler;
 }) {
   if (leader === undefined) {
     return (
       <Section title="Leader">
-        <Nothing>Nobody leads.</Nothing>
+        <Nothing>No leader.</Nothing>
       </Section>
     );
   }
@@ -38,23 +38,21 @@ export function Leader({
     ["Since", <When at={leader.sinceMillis} />],
     ["Address", proclamation?.address ?? "–"],
     ...(leader.note === undefined ? [] : [["Note", leader.note] as const]),
-    ...(proclamation?.data == null
-      ? []
-      : [["Proclaims", <Json value={proclamation.data} />] as const]),
+    ...(proclamation?.data == null ? [] : [["Data", <Json value={proclamation.data} />] as const]),
   ];
   return (
     <Card isCompact>
       <CardHeader
         actions={{
           hasNoOffset: true,
-          actions: (
-            <Button variant="link" isDanger isInline onClick={() => onTake(leader)}>
-              Take away
+          actions: onRelease && (
+            <Button variant="link" isDanger isInline onClick={() => onRelease(leader)}>
+              Force release
             </Button>
           ),
         }}
       >
-        <CardTitle component="h2">{leader.owner || leader.session} leads</CardTitle>
+        <CardTitle component="h2">Leader: {leader.owner || leader.session}</CardTitle>
       </CardHeader>
       <CardBody>
         <DescriptionList isCompact isAutoFit autoFitMinModifier={{ default: "10rem" }}>

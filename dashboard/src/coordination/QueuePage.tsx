@@ -1,6 +1,7 @@
 import { Label } from "@patternfly/react-core";
 import { Link } from "react-router";
 import type { Schemas } from "../api/http";
+import { Allowed } from "../ui/Allowed";
 import { Loaded } from "../ui/Loaded";
 import { bytes, counted, whole } from "../ui/numbers";
 import { SessionLink } from "../ui/SessionLink";
@@ -22,7 +23,11 @@ const COLUMNS: readonly Column<ItemLine>[] = [
     name: "Held by",
     width: "minmax(11.5rem, 1fr)",
     cell: ({ holder }) =>
-      holder ? <SessionLink id={holder.session} /> : <span className="muster-subtle">nobody</span>,
+      holder ? (
+        <SessionLink id={holder.session} />
+      ) : (
+        <span className="muster-subtle">unclaimed</span>
+      ),
   },
   {
     name: "Held since",
@@ -49,9 +54,9 @@ export function QueuePage(of: PageOf) {
       of={of}
       kind="queues"
       actions={
-        <Link to={treeAddress(`${nodeOf(of.namespace, "queues")}/${of.name}`)}>
-          Contents in the tree
-        </Link>
+        <Allowed verb="admin" on="/">
+          <Link to={treeAddress(`${nodeOf(of.namespace, "queues")}/${of.name}`)}>View in tree</Link>
+        </Allowed>
       }
       labels={
         queue.data && (
@@ -64,7 +69,7 @@ export function QueuePage(of: PageOf) {
       <Loaded query={queue}>
         {({ items, length }) =>
           items.length === 0 ? (
-            <Nothing>It is empty.</Nothing>
+            <Nothing>The queue is empty.</Nothing>
           ) : (
             <>
               <VirtualTable
@@ -74,7 +79,7 @@ export function QueuePage(of: PageOf) {
                 keyOf={({ id }) => String(id)}
               />
               {items.length < length && (
-                <Nothing>The oldest {whole(items.length)} are listed.</Nothing>
+                <Nothing>Showing the oldest {whole(items.length)}.</Nothing>
               )}
             </>
           )

@@ -2,6 +2,7 @@ import { Alert, Button, Flex, Label } from "@patternfly/react-core";
 import { useState } from "react";
 import { useNavigate } from "react-router";
 import { call, type Schemas } from "../api/http";
+import { resourceIn, useCan } from "../api/permissions";
 import { ConfirmByName } from "../ui/ConfirmByName";
 import { Loaded } from "../ui/Loaded";
 import { counted, whole } from "../ui/numbers";
@@ -14,7 +15,7 @@ import { addressOf, KINDS, resourceOf } from "./kinds";
 import { Leader } from "./Leader";
 import { SyncSettings } from "./SyncSettings";
 import { syncOf, type Claim, type Sync, type SyncKind } from "./sync";
-import { TakeAway } from "./TakeAway";
+import { ForceRelease } from "./ForceRelease";
 import { ThingScreen, type PageOf } from "./ThingScreen";
 import { Waiters } from "./Waiters";
 
@@ -29,6 +30,9 @@ export function SyncPage({ kind, ...of }: PageOf & { kind: SyncKind }) {
   const [deleting, setDeleting] = useState(false);
   const navigate = useNavigate();
   const resource = resourceOf(of.namespace, kind, of.name);
+  const address = resourceIn(of.namespace, kind, of.name);
+  const canChange = useCan("lock", address);
+  const onRelease = useCan("admin", address) ? setTaken : undefined;
   const sync = thing.data && syncOf(thing.data);
   return (
     <ThingScreen
@@ -36,16 +40,18 @@ export function SyncPage({ kind, ...of }: PageOf & { kind: SyncKind }) {
       kind={kind}
       labels={sync && <State sync={sync} kind={kind} />}
       actions={
-        <Flex gap={{ default: "gapSm" }}>
-          <Button variant="secondary" isDisabled={!sync} onClick={() => setSetting(true)}>
-            Settings
-          </Button>
-          {sync?.permits !== undefined && sync.holdersTotal + sync.waitersTotal === 0 && (
-            <Button variant="secondary" isDanger onClick={() => setDeleting(true)}>
-              Delete
+        canChange && (
+          <Flex gap={{ default: "gapSm" }}>
+            <Button variant="secondary" isDisabled={!sync} onClick={() => setSetting(true)}>
+              Settings
             </Button>
-          )}
-        </Flex>
+            {sync?.permits !== undefined && sync.holdersTotal + sync.waitersTotal === 0 && (
+              <Button variant="secondary" isDanger onClick={() => setDeleting(true)}>
+                Delete
+              </Button>
+            )}
+          </Flex>
+        )
       }
     >
       <Loaded query={thing}>
@@ -55,18 +61,18 @@ export function SyncPage({ kind, ...of }: PageOf & { kind: SyncKind }) {
             <>
               <KeptBack sync={shown} />
               {kind === "elections" ? (
-                <Leader leader={shown.holders[0]} onTake={setTaken} />
+                <Leader leader={shown.holders[0]} onRelease={onRelease} />
               ) : (
-                <Holders sync={shown} onTake={setTaken} />
+                <Holders sync={shown} onRelease={onRelease} />
               )}
-              <Waiters sync={shown} kind={kind} onTake={setTaken} />
+              <Waiters sync={shown} kind={kind} onRelease={onRelease} />
             </>
           );
         }}
       </Loaded>
       <Forced records={forced.data ?? []} />
       {taken && (
-        <TakeAway
+        <ForceRelease
           name={of.name}
           resource={resource}
           kind={kind}
@@ -91,7 +97,7 @@ export function SyncPage({ kind, ...of }: PageOf & { kind: SyncKind }) {
           onDone={() => navigate(addressOf(of.namespace, kind))}
           onClose={() => setDeleting(false)}
         >
-          <p>Whoever wants a permit is refused until it is created again.</p>
+          <p>Requests for permits fail until the semaphore is created again.</p>
         </ConfirmByName>
       )}
     </ThingScreen>
@@ -115,7 +121,9 @@ function State({ sync, kind }: { sync: Sync; kind: SyncKind }) {
         <Label color="orange">{whole(sync.waitersTotal)} waiting</Label>
       )}
       {sync.lockDelaySeconds > 0 && (
-        <Label title={`How long a ${KINDS[kind].one} is kept back after a holder has died`}>
+        <Label
+          title={`How long the ${KINDS[kind].one} stays unavailable after a holder's session expires`}
+        >
           lock delay {duration(sync.lockDelaySeconds * 1000)}
         </Label>
       )}
@@ -130,10 +138,10 @@ function KeptBack({ sync }: { sync: Sync }) {
       isInline
       component="p"
       variant="warning"
-      title={`Kept back for ${duration(lockDelaySeconds * 1000)}: its holder has died`}
+      title={`Lock delay of ${duration(lockDelaySeconds * 1000)} in effect: the holder's session expired`}
     >
-      Session <SessionLink id={session} /> had it with token {whole(token)}, and may not know yet
-      that it is over.
+      Session <SessionLink id={session} /> held fencing token {whole(token)} and may not have
+      noticed the expiry yet.
     </Alert>
   ));
 }

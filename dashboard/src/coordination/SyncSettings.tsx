@@ -30,13 +30,13 @@ export function SyncSettings({
         },
       }),
     onSuccess: () => {
-      notify(`The settings of ${name} are saved`);
+      notify(`Settings saved for ${name}`);
       onClose();
     },
   });
   return (
     <FormDialog
-      title={`Settings of ${name}`}
+      title={`Settings for ${name}`}
       action="Save"
       doing={saving}
       onSubmit={saving.mutate}
@@ -48,15 +48,15 @@ export function SyncSettings({
           label="Permits"
           value={permits}
           onChange={setPermits}
-          help="More are granted at once; fewer take effect as holders release."
+          help="An increase applies immediately. A decrease applies as holders release permits."
         />
       )}
       <NumberField
         id="lock-delay"
-        label="Lock delay in seconds"
+        label="Lock delay (seconds)"
         value={delay}
         onChange={setDelay}
-        help="How long it is kept back after a holder has died, for who acquires it from now on."
+        help="How long to block acquisition after a holder's session expires. Applies to future holders."
       />
     </FormDialog>
   );

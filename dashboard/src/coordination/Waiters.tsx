@@ -1,19 +1,19 @@
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
-import { Link } from "react-router";
 import { whole } from "../ui/numbers";
+import { SessionLink } from "../ui/SessionLink";
 import { How, LastCells, Who } from "./ClaimCells";
 import { Nothing, Section } from "./Section";
-import type { Claim, Sync, SyncKind } from "./sync";
+import type { Claim, ReleaseHandler, Sync, SyncKind } from "./sync";
 
 /** The queue, in the order in which it will be served. */
 export function Waiters({
   sync,
   kind,
-  onTake,
+  onRelease,
 }: {
   sync: Sync;
   kind: SyncKind;
-  onTake: (claim: Claim) => void;
+  onRelease: ReleaseHandler;
 }) {
   const { waiters, waitersTotal } = sync;
   const election = kind === "elections";
@@ -24,17 +24,17 @@ export function Waiters({
   return (
     <Section title={(election ? "Candidates" : "Queue") + count}>
       {waiters.length === 0 ? (
-        <Nothing>{election ? "Nobody would follow." : "Nobody waits."}</Nothing>
+        <Nothing>{election ? "No other candidates." : "No waiting clients."}</Nothing>
       ) : (
         <Table aria-label={election ? "Candidates" : "Queue"} variant="compact">
           <Thead>
             <Tr>
-              <Th modifier="fitContent" title="Place in the queue">
+              <Th modifier="fitContent" title="Queue position">
                 #
               </Th>
-              <Th width={25}>Who</Th>
-              <Th width={10}>{election ? "Proclaims" : "How"}</Th>
-              <Th width={15}>Waits for</Th>
+              <Th width={25}>Owner</Th>
+              <Th width={10}>{election ? "Address" : "Mode"}</Th>
+              <Th width={15}>Blocked by</Th>
               <Th>Note</Th>
               <Th width={15}>Since</Th>
               <Th width={10} screenReaderText="Actions" />
@@ -44,23 +44,23 @@ export function Waiters({
             {waiters.map((claim) => (
               <Tr key={claim.session}>
                 <Td dataLabel="#">{claim.position}</Td>
-                <Td dataLabel="Who" modifier="breakWord">
+                <Td dataLabel="Owner" modifier="breakWord">
                   <Who claim={claim} />
                 </Td>
-                <Td dataLabel={election ? "Proclaims" : "How"}>
+                <Td dataLabel={election ? "Address" : "Mode"}>
                   {election ? (claim.proclamation?.address ?? "–") : <How claim={claim} />}
                 </Td>
-                <Td dataLabel="Waits for" modifier="breakWord">
+                <Td dataLabel="Blocked by" modifier="breakWord">
                   <WaitsFor claim={claim} owners={owners} />
                 </Td>
-                <LastCells claim={claim} action="Remove" onTake={onTake} />
+                <LastCells claim={claim} action="Remove" onRelease={onRelease} />
               </Tr>
             ))}
           </Tbody>
         </Table>
       )}
       {waiters.length < waitersTotal && (
-        <Nothing>The first {whole(waiters.length)} are listed.</Nothing>
+        <Nothing>Showing the first {whole(waiters.length)}.</Nothing>
       )}
     </Section>
   );
@@ -72,12 +72,12 @@ function WaitsFor({ claim, owners }: { claim: Claim; owners: ReadonlyMap<string,
     <>
       {waitsFor.map((session) => (
         <div key={session}>
-          <Link to={`/sessions/${session}`}>{owners.get(session) || session}</Link>
+          <SessionLink id={session} name={owners.get(session)} />
         </div>
       ))}
       {together.length > 1 && (
-        <div className="muster-subtle" title="It gets all of them at once, or none">
-          wants {together.join(" and ")} together
+        <div className="muster-subtle" title="These locks are acquired atomically">
+          requests {together.join(" and ")} together
         </div>
       )}
       {waitsFor.length === 0 && together.length < 2 && <span className="muster-subtle">–</span>}

@@ -1,5 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
 import { call, get, getAll, type Schemas } from "../api/http";
+import { useCan } from "../api/permissions";
 import type { Named } from "./columns";
 import { listCounters } from "./counters";
 import { namespaceResource, nodeOf, resourceOf, type Kind } from "./kinds";
@@ -38,6 +39,7 @@ const AUDITED_MAX = 1_000;
 export function useForced(namespace: string, kind: Kind, name: string) {
   return useQuery({
     queryKey: ["coordination", "audit"],
+    enabled: useCan("admin", "/audit"),
     queryFn: async ({ signal }) =>
       (await get<Schemas["ActPage"]>("audit/acts", { signal, query: { limit: AUDITED_MAX } }))
         .records,
@@ -48,7 +50,7 @@ export function useForced(namespace: string, kind: Kind, name: string) {
 }
 
 /** Takes away what a session holds, or its place in the queue, without its secret. */
-export function takeAway(
+export function forceRelease(
   thing: string,
   kind: Kind,
   claim: { readonly session: string; readonly token?: number },

@@ -77,7 +77,7 @@ const COLUMNS = {
   ],
   "double-barriers": [
     column<Schemas["DoubleBarrierLine"]>("State", ({ open }) => (
-      <State yes={open} on="open" off="gathering" />
+      <State yes={open} on="open" off="waiting" />
     )),
     column<Schemas["DoubleBarrierLine"]>("Members", ({ members, needed }) => (
       <>

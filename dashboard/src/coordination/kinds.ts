@@ -12,6 +12,8 @@ export const KINDS = {
 
 export type Kind = keyof typeof KINDS;
 
+export const ALL_KINDS = Object.keys(KINDS) as readonly Kind[];
+
 export function isKind(text: string | undefined): text is Kind {
   return text !== undefined && Object.hasOwn(KINDS, text);
 }

@@ -20,6 +20,9 @@ export interface Claim {
   readonly together?: readonly string[];
 }
 
+/** Starts a forced release. Undefined if the user lacks the permission. */
+export type ReleaseHandler = ((claim: Claim) => void) | undefined;
+
 export interface Sync {
   readonly holders: readonly Claim[];
   readonly holdersTotal: number;

@@ -18,39 +18,39 @@ function asSession(command: string): string {
 /** What each kind is good for, and a command that makes the first one. `$ns` is the namespace's resource. */
 export const TEACHING: Readonly<Record<Kind, { readonly what: string; readonly curl: string }>> = {
   locks: {
-    what: "A lock lets one session at a time do something. It is there as soon as somebody claims it.",
+    what: "A lock gives one session at a time exclusive access. It is created on first use.",
     curl: asSession("$ns/locks/orders/claims/$session"),
   },
   elections: {
-    what: "An election has one leader; the next candidate follows when it goes.",
+    what: "An election chooses one leader. The next candidate takes over when the leader resigns or its session ends.",
     curl: asSession(
       `"$ns/elections/scheduler/candidates/$session?stay=true" ${json('{"address": "10.0.0.7:8080"}')}`,
     ),
   },
   semaphores: {
-    what: "A semaphore lets so many at a time do something. Set first how many permits there are.",
+    what: "A semaphore limits concurrent access to a fixed number of permits.",
     curl: `curl -X PUT $ns/semaphores/pool ${json('{"permits": 3}')}`,
   },
   counters: {
-    what: "A counter is a whole number that many change at once, and none of their changes is lost.",
+    what: "A counter is a 64-bit integer that clients update atomically.",
     curl: `curl -X POST $ns/counters/orders ${json('{"add": 5}')}`,
   },
   queues: {
-    what: "A queue has items that are each done by one of several consumers.",
+    what: "A queue delivers each item to one consumer at a time.",
     curl: `curl -X POST $ns/queues/mails/items ${json('{"to": "ann"}')}`,
   },
   groups: {
-    what: "A group is who works together now, each with something to say of itself.",
+    what: "A group tracks its live members and their data.",
     curl: asSession(
       `$ns/groups/workers/members/w1 ${json(`{"session": "'$session'", "data": {}}`)}`,
     ),
   },
   barriers: {
-    what: "A barrier holds up all who come until somebody lifts it.",
+    what: "A barrier blocks clients until it is lifted.",
     curl: "curl -X PUT $ns/barriers/migration",
   },
   "double-barriers": {
-    what: "A double barrier has so many begin together, and end together.",
+    what: "A double barrier makes a fixed number of clients start and finish together.",
     curl: asSession(`$ns/double-barriers/load-test/members/$session ${json('{"members": 2}')}`),
   },
 };

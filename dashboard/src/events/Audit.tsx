@@ -36,16 +36,16 @@ export function Audit() {
     <>
       <div className="events-bar">
         <UrlTextInput
-          aria-label="Done to"
-          placeholder="Done to, such as namespaces/shop"
+          aria-label="Resource"
+          placeholder="Resource, e.g. namespaces/shop"
           value={subject}
           onChange={setSubject}
         />
-        <UrlTextInput aria-label="Who" placeholder="Who" value={who} onChange={setWho} />
+        <UrlTextInput aria-label="User" placeholder="User" value={who} onChange={setWho} />
         <KindFilter value={kind} onChange={setKind} />
         <UrlTextInput
           aria-label="Action"
-          placeholder="Action: config"
+          placeholder="Action, e.g. config"
           value={action}
           onChange={setAction}
         />
@@ -63,13 +63,13 @@ export function Audit() {
                   isInline
                   component="p"
                   variant="warning"
-                  title={`What ${silent.join(", ")} recorded is missing: no answer`}
+                  title={`Records are incomplete: ${silent.join(", ")} did not respond`}
                 />
               )}
               {found.length > 0 && <Records records={found} />}
               {found.length === 0 && silent.length === 0 && !audit.hasNextPage && (
-                <Teach title="Nothing like that was done" curl="curl '$api/audit?action=config'">
-                  Whoever changes something is recorded here, and whoever may not:
+                <Teach title="No matching audit records" curl="curl '$api/audit?action=config'">
+                  The audit log records changes and denied requests.
                 </Teach>
               )}
               <More query={audit} />
@@ -93,7 +93,7 @@ function Check() {
           isLoading={check.isFetching}
           onClick={() => void check.refetch()}
         >
-          Check that nobody has changed it
+          Verify integrity
         </Button>
         {" · "}
         <a href={new URL("audit/export", API).href} download>
@@ -110,42 +110,42 @@ function Verdict({ checked: { nodes, silentNodes } }: { checked: Schemas["Checke
   const broken = nodes.filter(({ intact }) => !intact);
   const said = [
     ...broken.map(({ node, fault }) => `${node}: ${fault}`),
-    ...silentNodes.map((node) => `${node} did not answer`),
+    ...silentNodes.map((node) => `${node} did not respond`),
   ];
   return (
     <Alert
       isInline
       component="p"
       variant={broken.length > 0 ? "danger" : said.length > 0 ? "warning" : "success"}
-      title={said.join("; ") || `As it was written on ${nodes.map(({ node }) => node).join(", ")}`}
+      title={said.join("; ") || `Audit log verified on ${nodes.map(({ node }) => node).join(", ")}`}
     />
   );
 }
 
 function Records({ records }: { records: readonly Entry[] }) {
   return (
-    <Table aria-label="Audit trail" variant="compact">
+    <Table aria-label="Audit log" variant="compact">
       <Thead>
         <Tr>
-          <Th>When</Th>
-          <Th>Who</Th>
-          <Th>Did</Th>
-          <Th>To</Th>
+          <Th>Time</Th>
+          <Th>User</Th>
+          <Th>Action</Th>
+          <Th>Resource</Th>
           <Th modifier="nowrap">Outcome</Th>
-          <Th>From</Th>
+          <Th>Source</Th>
         </Tr>
       </Thead>
       <Tbody>
         {records.map((record) => (
           <Tr key={`${record.node}/${record.number}`}>
-            <Td dataLabel="When" modifier="nowrap">
+            <Td dataLabel="Time" modifier="nowrap">
               <When at={record.at} />
             </Td>
-            <Td dataLabel="Who" modifier="breakWord">
+            <Td dataLabel="User" modifier="breakWord">
               <Who record={record} />
             </Td>
-            <Td dataLabel="Did">{record.action}</Td>
-            <Td dataLabel="To" modifier="breakWord">
+            <Td dataLabel="Action">{record.action}</Td>
+            <Td dataLabel="Resource" modifier="breakWord">
               <div>
                 <Subject subject={record.subject} />
                 {record.message !== undefined && (
@@ -164,7 +164,7 @@ function Records({ records }: { records: readonly Entry[] }) {
                 </Label>
               </div>
             </Td>
-            <Td dataLabel="From" title={`asked ${record.node}`}>
+            <Td dataLabel="Source" title={`Handled by ${record.node}`}>
               {record.from}
             </Td>
           </Tr>
@@ -181,13 +181,13 @@ function Who({ record: { who, author, from, node, facts } }: { record: Entry }) 
   if (from === undefined) return node; // did it by itself
   // Who signs in, or tries to, has proved nothing before.
   if (who === undefined) {
-    return author ?? facts.user ?? <span className="muster-subtle">not asked</span>;
+    return author ?? facts.user ?? <span className="muster-subtle">anonymous</span>;
   }
   return (
     <div>
       {who}
       {author !== undefined && author !== who && (
-        <span className="muster-subtle"> for {author}</span>
+        <span className="muster-subtle"> on behalf of {author}</span>
       )}
     </div>
   );

@@ -2,7 +2,7 @@ import { Button } from "@patternfly/react-core";
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import { Fragment } from "react";
 import { Link } from "react-router";
-import { deed, type ConfigChange } from "../api/changes";
+import { describeRelease, type ConfigChange } from "../api/changes";
 import { itemAddress } from "../ui/addresses";
 import { Find } from "../ui/Find";
 import { Loaded } from "../ui/Loaded";
@@ -11,7 +11,7 @@ import { When } from "../ui/time";
 import { UrlTextInput } from "../ui/UrlTextInput";
 import { useLater } from "../ui/useLater";
 import { useUrlState } from "../ui/useUrlState";
-import { useChanges } from "./api";
+import { useChanges, useReadableNamespaces } from "./api";
 import { Diff } from "./Diff";
 import { More } from "./More";
 import { NamespaceFilter } from "./NamespaceFilter";
@@ -22,7 +22,8 @@ const TYPING_MILLIS = 300;
 export function ConfigChanges() {
   const [search, setSearch] = useUrlState("find");
   const [author, setAuthor] = useUrlState("author");
-  const [namespace, setNamespace] = useUrlState("namespace");
+  const readable = useReadableNamespaces();
+  const [namespace, setNamespace] = useUrlState("namespace", readable?.[0]);
   const changes = useChanges({
     namespace,
     author: useLater(author, TYPING_MILLIS),
@@ -31,14 +32,14 @@ export function ConfigChanges() {
   return (
     <>
       <div className="events-bar">
-        <Find label="Part of a name or message" value={search} onChange={setSearch} />
+        <Find label="Filter by name or message" value={search} onChange={setSearch} />
         <UrlTextInput
           aria-label="Author"
-          placeholder="Author, exactly"
+          placeholder="Author (exact match)"
           value={author}
           onChange={setAuthor}
         />
-        <NamespaceFilter value={namespace} onChange={setNamespace} />
+        <NamespaceFilter value={namespace} only={readable} onChange={setNamespace} />
       </div>
       <Loaded query={changes}>
         {({ pages }) => {
@@ -48,10 +49,10 @@ export function ConfigChanges() {
               {found.length > 0 && <Changes changes={found} />}
               {found.length === 0 && !changes.hasNextPage && (
                 <Teach
-                  title="No such change"
+                  title="No matching changes"
                   curl="curl -X PUT '$api/namespaces/shop/configs/app.yaml?author=ann&message=first' --data-binary 'a: 1'"
                 >
-                  Every release has an author and a message, if it was published with them:
+                  Releases appear here with their author and message.
                 </Teach>
               )}
               <More query={changes} />
@@ -66,14 +67,17 @@ export function ConfigChanges() {
 function Changes({ changes }: { changes: readonly ConfigChange[] }) {
   const [open, setOpen] = useUrlState("diff");
   return (
-    <Table aria-label="Changes of configuration" variant="compact" gridBreakPoint="">
+    <Table aria-label="Configuration changes" variant="compact" gridBreakPoint="">
       <Thead>
         <Tr>
-          <Th>What</Th>
+          <Th>Change</Th>
+          <Th className="muster-wide" modifier="nowrap">
+            Release
+          </Th>
           <Th className="muster-wide">Message</Th>
           <Th className="muster-wide">Author</Th>
-          <Th>When</Th>
-          <Th screenReaderText="Difference" />
+          <Th>Time</Th>
+          <Th screenReaderText="Diff" />
         </Tr>
       </Thead>
       <Tbody>
@@ -87,12 +91,13 @@ function Changes({ changes }: { changes: readonly ConfigChange[] }) {
                   <Link to={itemAddress(change.namespace, change.name)}>
                     {change.namespace}/{change.name}
                   </Link>{" "}
-                  {deed(change)}
+                  {describeRelease(change)}
                   <span className="events-narrow muster-subtle">
                     {change.author !== "" && ` by ${change.author}`}
                     {change.message !== "" && `: ${change.message}`}
                   </span>
                 </Td>
+                <Td className="muster-wide">{change.release}</Td>
                 <Td className="muster-wide muster-message" modifier="breakWord">
                   {change.message}
                 </Td>
@@ -116,7 +121,7 @@ function Changes({ changes }: { changes: readonly ConfigChange[] }) {
               </Tr>
               {isOpen && (
                 <Tr>
-                  <Td colSpan={5}>
+                  <Td colSpan={6}>
                     <Diff change={change} />
                   </Td>
                 </Tr>

@@ -17,10 +17,10 @@ export function Diff({ change }: { change: ConfigChange }) {
       {({ unified, same }) =>
         unified === undefined || unified === "" ? (
           <p className="muster-subtle">
-            {same ? "The content stayed the same." : "The content is not text."}
+            {same ? "No content changes." : "Binary content cannot be compared."}
           </p>
         ) : (
-          <pre className="events-diff" tabIndex={0} aria-label="Difference">
+          <pre className="events-diff" tabIndex={0} aria-label="Diff">
             {linesOf(unified).map((line, index) => (
               <span key={index} className={KINDS[line.charAt(0) as keyof typeof KINDS]}>
                 {line}

@@ -1,22 +1,36 @@
+import { useCan } from "../api/permissions";
 import { Screen } from "../ui/Page";
 import { UrlTabs } from "../ui/UrlTabs";
+import { useReadableNamespaces } from "./api";
 import { Audit } from "./Audit";
 import { ConfigChanges } from "./ConfigChanges";
 import "./events.css";
-import { ForceAndAccess } from "./ForceAndAccess";
+import { AdminActions } from "./AdminActions";
 import { LiveTail } from "./LiveTail";
 
-/** What happens, what was changed by whom, who did what at all, force and access. */
+/** Live events, configuration releases and the audit log. */
 export function EventsPage() {
+  const canAudit = useCan("admin", "/audit");
+  const readable = useReadableNamespaces();
   return (
     <Screen title="Events">
       <UrlTabs
         label="Events"
         tabs={[
           { key: "live", title: "Live", content: () => <LiveTail /> },
-          { key: "configs", title: "Configuration changes", content: () => <ConfigChanges /> },
-          { key: "audit", title: "Audit", content: () => <Audit /> },
-          { key: "force", title: "Force and access", content: () => <ForceAndAccess /> },
+          {
+            key: "configs",
+            title: "Configuration changes",
+            isHidden: readable?.length === 0,
+            content: () => <ConfigChanges />,
+          },
+          { key: "audit", title: "Audit log", isHidden: !canAudit, content: () => <Audit /> },
+          {
+            key: "force",
+            title: "Admin actions",
+            isHidden: !canAudit,
+            content: () => <AdminActions />,
+          },
         ]}
       />
     </Screen>

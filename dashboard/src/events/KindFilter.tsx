@@ -9,8 +9,12 @@ export function KindFilter({
   onChange: (kind: string) => void;
 }) {
   return (
-    <FormSelect aria-label="Proved by" value={value} onChange={(_, kind) => onChange(kind)}>
-      <FormSelectOption value="" label="Anybody" />
+    <FormSelect
+      aria-label="Authentication method"
+      value={value}
+      onChange={(_, kind) => onChange(kind)}
+    >
+      <FormSelectOption value="" label="All identities" />
       <FormSelectOption value="user" label="Users" />
       <FormSelectOption value="token" label="Tokens" />
       <FormSelectOption value="certificate" label="Certificates" />

@@ -17,12 +17,12 @@ const NAMES: Readonly<Record<Branch, string>> = {
   services: "Services",
   coordination: "Coordination",
   cluster: "Cluster",
-  data: "Own data",
+  data: "Tree data",
 };
 
 const COLUMNS: readonly Column<Story>[] = [
-  { name: "When", width: "8rem", cell: (story) => <StoryTime story={story} /> },
-  { name: "What", width: "minmax(0, 1fr)", cell: (story) => <StoryLine story={story} /> },
+  { name: "Time", width: "8rem", cell: (story) => <StoryTime story={story} /> },
+  { name: "Event", width: "minmax(0, 1fr)", cell: (story) => <StoryLine story={story} /> },
   {
     name: "Namespace",
     width: "10rem",
@@ -59,9 +59,9 @@ export function LiveTail() {
   return (
     <>
       <div className="events-bar">
-        <Find label="Find in what happened" value={text} onChange={setText} />
-        <FormSelect aria-label="Part" value={branch} onChange={(_, value) => setBranch(value)}>
-          <FormSelectOption value="" label="Everything" />
+        <Find label="Filter events" value={text} onChange={setText} />
+        <FormSelect aria-label="Category" value={branch} onChange={(_, value) => setBranch(value)}>
+          <FormSelectOption value="" label="All categories" />
           {BRANCHES.map((each) => (
             <FormSelectOption key={each} value={each} label={NAMES[each]} />
           ))}
@@ -77,12 +77,12 @@ export function LiveTail() {
       </div>
       {shown.stories.length === 0 ? (
         <Teach
-          title="Nothing happened lately"
+          title="No recent events"
           curl={`curl -N "$api/tree?recursive=true" -H 'Accept: text/event-stream'`}
         >
           {branch + namespace + text === ""
-            ? "Every change shows up here as it happens. The same stream for your own programs:"
-            : "Nothing that these filters let pass. What comes shows up here at once; the same stream for your own programs:"}
+            ? "Changes appear here as they happen. To watch the same stream from a terminal:"
+            : "No events match the filters. To watch all events from a terminal:"}
         </Teach>
       ) : (
         <div
@@ -93,7 +93,7 @@ export function LiveTail() {
           }}
         >
           <VirtualTable
-            label="What happened"
+            label="Live events"
             rows={shown.stories}
             columns={COLUMNS}
             keyOf={({ key }) => key}
@@ -105,5 +105,5 @@ export function LiveTail() {
 }
 
 function resumeText(meanwhile: number): string {
-  return meanwhile === 0 ? "Go on" : `Go on: ${whole(meanwhile)} new`;
+  return meanwhile === 0 ? "Resume" : `Resume (${whole(meanwhile)} new)`;
 }

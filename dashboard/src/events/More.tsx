@@ -14,7 +14,7 @@ export function More({
       isLoading={query.isFetchingNextPage}
       onClick={() => void query.fetchNextPage()}
     >
-      Show older ones
+      Load older
     </Button>
   );
 }

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import { Link } from "react-router";
-import { deed } from "../api/changes";
+import { describeAction } from "../api/changes";
 import type { Schemas } from "../api/http";
 import { When } from "../ui/time";
 import { useInstance, useRelease } from "./api";
@@ -23,7 +23,7 @@ export function StoryLine({ story }: { story: Story }) {
   const settled = useSettled();
   const release = useRelease(story, settled).data;
   const instance = useInstance(story, settled).data;
-  const told = release ? deed(release) : instance ? stateOf(instance, story) : story.deed;
+  const told = release ? describeAction(release) : instance ? stateOf(instance, story) : story.deed;
   const why = release?.message ?? (instance && reasonOf(instance));
   return (
     <>

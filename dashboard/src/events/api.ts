@@ -1,11 +1,20 @@
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import type { ChangePage, ConfigChange } from "../api/changes";
 import { encodePath, get, type Schemas } from "../api/http";
-import { pathIn } from "../api/namespaces";
+import { pathIn, useNamespaces } from "../api/namespaces";
+import { resourceIn, usePermissions } from "../api/permissions";
 import { every } from "../api/queries";
 import type { More, Story } from "./stories";
 
 const PAGE = 100;
+
+/** The namespaces whose changes the user may list, or undefined if there is no restriction. */
+export function useReadableNamespaces(): readonly string[] | undefined {
+  const { can } = usePermissions();
+  const { data = [] } = useNamespaces();
+  if (can("read", "/namespaces")) return undefined;
+  return data.map(({ name }) => name).filter((name) => can("read", resourceIn(name, "configs")));
+}
 
 export interface ChangeFilter {
   readonly namespace: string;

@@ -33,7 +33,7 @@ test("a release is one deed, whatever it changes in the tree", () => {
     "a/b.yaml published",
   ]);
   expect(said(events(6, release, ["attributes", "/config/shop/a/b.yaml"]))).toEqual([
-    "a/b.yaml described",
+    "a/b.yaml metadata updated",
   ]);
   expect(said(events(7, release, ["deleted", "/config/shop/a/b.yaml"]))).toEqual([
     "a/b.yaml deleted",
@@ -51,12 +51,12 @@ test("instances, coordination and the cluster are told of in their own words", (
       ...events(6, ["created", "/jobs/nightly"]),
     ]),
   ).toEqual([
-    "cart-1 of cart registered",
-    "cart-1 of cart is gone",
+    "cart/cart-1 registered",
+    "cart/cart-1 deregistered",
     "Lock orders acquired",
     "Lock orders released",
     "Host 10.0.0.1 is in maintenance",
-    "The cluster has a new leader",
+    "Cluster leader changed",
     "/jobs/nightly created",
   ]);
 });

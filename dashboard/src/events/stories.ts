@@ -89,7 +89,7 @@ function tellOne(event: TreeEvent, together: Together): Told | undefined {
         branch: "data",
         namespace: "",
         subject: event.path,
-        deed: event.kind === "attributes" ? "has other attributes" : event.kind,
+        deed: event.kind === "attributes" ? "attributes updated" : event.kind,
       };
   }
 }
@@ -110,7 +110,7 @@ function ofItem(
     deed: together.has("deleted", path)
       ? "deleted"
       : together.has("attributes", path)
-        ? "described"
+        ? "metadata updated"
         : number === 1
           ? "created"
           : "published",
@@ -120,9 +120,9 @@ function ofItem(
 
 const OF_INSTANCES = {
   created: "registered",
-  changed: "has other properties",
-  attributes: "has another state",
-  deleted: "is gone",
+  changed: "updated",
+  attributes: "status changed",
+  deleted: "deregistered",
 } as const;
 
 function ofService(
@@ -135,13 +135,13 @@ function ofService(
   if (id === undefined) {
     // It comes into being with its first instance.
     return event.kind === "deleted"
-      ? { ...at, subject: service, deed: "has no instance any more" }
+      ? { ...at, subject: service, deed: "has no instances" }
       : undefined;
   }
-  if (id === ".service") return { ...at, subject: service, deed: "has other settings" };
+  if (id === ".service") return { ...at, subject: service, deed: "settings updated" };
   return {
     ...at,
-    subject: `${id} of ${service}`,
+    subject: `${service}/${id}`,
     deed: OF_INSTANCES[event.kind],
     ...(event.kind !== "deleted" && { more: { of: "instance", service, id } }),
   };
@@ -155,7 +155,7 @@ function ofMuster(
   const [first, second] = path;
   const gone = event.kind === "deleted";
   const at = { branch: "cluster", namespace: "" } as const;
-  if (part === "leader") return { ...at, subject: "The cluster", deed: "has a new leader" };
+  if (part === "leader") return { ...at, subject: "Cluster", deed: "leader changed" };
   if (first === undefined) return undefined;
   switch (part) {
     case "namespaces":
@@ -163,7 +163,7 @@ function ofMuster(
         branch: "configs",
         namespace: first,
         subject: `Namespace ${first}`,
-        deed: event.kind === "created" || gone ? event.kind : "has other settings",
+        deed: event.kind === "created" || gone ? event.kind : "settings updated",
         to: `/ns/${encodeURIComponent(first)}/configs`,
       };
     case "rollouts":
@@ -173,7 +173,7 @@ function ofMuster(
             branch: "configs",
             namespace: first,
             subject: `Rollout of ${decodeURIComponent(second)}`,
-            deed: event.kind === "created" ? "has begun" : gone ? "is over" : "has changed",
+            deed: event.kind === "created" ? "started" : gone ? "ended" : "updated",
             to: `${itemAddress(first, decodeURIComponent(second))}${gone ? "" : "?tab=rollout"}`,
           };
     case "schemas":
@@ -189,17 +189,17 @@ function ofMuster(
       return {
         ...at,
         subject: `Host ${first}`,
-        deed: gone ? "is back from maintenance" : "is in maintenance",
+        deed: gone ? "left maintenance" : "is in maintenance",
       };
     case "zones":
       return {
         ...at,
         subject: `Zone ${first}`,
-        deed: gone ? "is heard of again" : "fell silent as a whole",
+        deed: gone ? "protection ended" : "stopped sending heartbeats",
       };
     case "audit":
       return event.kind === "created" && first === "records" && second !== undefined
-        ? { ...at, subject: "Force and access", deed: "has a new record", to: "/events?tab=force" }
+        ? { ...at, subject: "Admin actions", deed: "record added", to: "/events?tab=force" }
         : undefined;
     case "coordination":
       return ofCoordination(event, together, path);
@@ -214,24 +214,24 @@ const OF_COORDINATION: Readonly<
 > = {
   locks: [
     ["holder-", "acquired", "released"],
-    ["waiter-", "is waited for"],
+    ["waiter-", "waiter queued"],
   ],
   elections: [
-    ["holder-", "has a new leader", "lost its leader", "proclaimed by its leader"],
-    ["waiter-", "has one more candidate"],
+    ["holder-", "leader changed", "lost its leader", "leader data updated"],
+    ["waiter-", "candidate joined"],
   ],
   semaphores: [
-    ["holder-", "gave a permit", "got a permit back"],
-    ["waiter-", "is waited for"],
+    ["holder-", "permit acquired", "permit released"],
+    ["waiter-", "waiter queued"],
   ],
   counters: [["value", "set", "reset", "set"]],
   queues: [
-    ["item-", "got an item", "has one item fewer"],
-    ["consumer-", "gave an item to a consumer"],
+    ["item-", "item added", "item removed"],
+    ["consumer-", "item claimed"],
   ],
   barriers: [["raised", "raised", "lifted"]],
   "double-barriers": [["member-", "entered", "left"]],
-  groups: [["", "has a new member", "lost a member", "has a member with other data"]],
+  groups: [["", "member joined", "member left", "member updated"]],
 };
 
 function ofCoordination(

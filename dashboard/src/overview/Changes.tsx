@@ -1,6 +1,6 @@
 import { Title } from "@patternfly/react-core";
 import { Link } from "react-router";
-import { deed, type ConfigChange } from "../api/changes";
+import { describeRelease, type ConfigChange } from "../api/changes";
 import { itemAddress } from "../ui/addresses";
 import { Loaded } from "../ui/Loaded";
 import { When } from "../ui/time";
@@ -13,14 +13,14 @@ export function Changes() {
     <section>
       <div className="overview-title">
         <Title headingLevel="h2" size="lg">
-          Last changes of configuration
+          Recent releases
         </Title>
-        <Link to="/events?tab=configs">All changes</Link>
+        <Link to="/events?tab=configs">View all</Link>
       </div>
       <Loaded query={changes}>
         {(found) =>
           found.length === 0 ? (
-            <p className="muster-subtle">Nothing has been published yet.</p>
+            <p className="muster-subtle">No releases yet.</p>
           ) : (
             <ul className="overview-changes">
               {found.map((change) => (
@@ -41,7 +41,7 @@ function Change(change: ConfigChange) {
         <Link to={itemAddress(change.namespace, change.name)}>
           {change.namespace}/{change.name}
         </Link>{" "}
-        {deed(change)}
+        {describeRelease(change)}
         {change.author !== "" && (
           <>
             {" by "}

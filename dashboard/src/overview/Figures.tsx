@@ -27,21 +27,21 @@ export function Figures({ status }: { status: ClusterStatus }) {
       <Figure
         name="Members"
         value={`${quorum.reachable} of ${quorum.members}`}
-        note={`${quorum.needed} needed, ${quorum.spare} to spare`}
+        note={`quorum ${quorum.needed}, ${quorum.spare} can fail`}
       />
       <Figure name="Leader" value={status.leader ?? "none"} note={`term ${whole(status.term)}`} />
-      <Figure name="Lag" {...toldLag(status)} />
+      <Figure name="Replication lag" {...describeLag(status)} />
       <Plot
         name="Writes"
         values={writes}
-        say={(value) => (cutOff ? "not known" : `${rounded(value)} /s`)}
+        say={(value) => (cutOff ? "unknown" : `${rounded(value)} /s`)}
       />
       <Plot
         name="Commit latency"
         values={latencies}
-        say={(value) => (value > 0 ? `${rounded(value)} ms` : isIdle ? "idle" : "not known")}
+        say={(value) => (value > 0 ? `${rounded(value)} ms` : isIdle ? "idle" : "unknown")}
       />
-      <Plot name="Waiting watchers" values={waiting} say={whole} />
+      <Plot name="Active watches" values={waiting} say={whole} />
     </div>
   );
 }
@@ -60,26 +60,26 @@ function Plot({
     <Figure
       name={name}
       value={now === undefined ? "…" : say(now)}
-      note={<Sparkline values={values} label={`${name} over the last minutes`} />}
+      note={<Sparkline values={values} label={`${name} over the last few minutes`} />}
     />
   );
 }
 
-function toldLag(status: ClusterStatus): { value: string; note: string } {
+function describeLag(status: ClusterStatus): { value: string; note: string } {
   const lag = lagOf(status);
-  if (lag === undefined) return { value: "…", note: "asking all members" };
+  if (lag === undefined) return { value: "…", note: "loading" };
   const { most, unknown } = lag;
   if (most === undefined) {
     return {
-      value: "not known",
-      note: status.leader === null ? "nobody leads" : "the leader is silent",
+      value: "unknown",
+      note: status.leader === null ? "no leader" : "leader not responding",
     };
   }
   const value = most <= LAG_MAX ? "none" : whole(most);
-  if (unknown.length > 0) return { value, note: `not known of ${listed(unknown)}` };
+  if (unknown.length > 0) return { value, note: `no data from ${listed(unknown)}` };
   return {
     value,
-    note: most === 0 ? "all are level" : `${counted(most, "entry", "entries")} at most`,
+    note: most === 0 ? "all members in sync" : `${counted(most, "entry", "entries")} at most`,
   };
 }
 

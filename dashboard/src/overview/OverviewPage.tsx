@@ -1,69 +1,91 @@
 import { Navigate } from "react-router";
-import { useCluster } from "../api/cluster";
+import { quorumOf, useCluster, type ClusterStatus } from "../api/cluster";
 import { useNamespaces } from "../api/namespaces";
+import { useCan, usePermissions } from "../api/permissions";
+import { Allowed } from "../ui/Allowed";
 import { Loaded } from "../ui/Loaded";
+import { counted } from "../ui/numbers";
 import { Screen } from "../ui/Page";
-import { NAMESPACE, useStored } from "../ui/stored";
-import { State } from "./State";
-import { alarmsOf } from "./alarms";
-import { useFailingServices, useStillRollouts, useHosts, useMissedRequests, useZones } from "./api";
+import { useDefaultNamespace } from "../ui/useDefaultNamespace";
+import { AlertPanel } from "./AlertPanel";
+import { clusterAlerts, configAlerts, serviceAlerts } from "./alerts";
+import { useFailingServices, useHosts, useMissedRequests, useStillRollouts, useZones } from "./api";
 import { Changes } from "./Changes";
 import { Figures } from "./Figures";
 import "./overview.css";
 import { Unhealthy } from "./Unhealthy";
-import { awaitedOf, ofUnread } from "./unread";
 import { Welcome } from "./Welcome";
 
-/** Is all well? And if not: what is to be done. */
+/** The start page. Users without access to the cluster status start at their namespaces. */
 export function OverviewPage() {
+  return useCan("read", "/cluster") ? <Overview /> : <Navigate to="/namespaces" replace />;
+}
+
+function Overview() {
   const cluster = useCluster();
-  const namespaces = useNamespaces();
-  const services = useFailingServices();
-  const zones = useZones();
-  const hosts = useHosts();
-  const rollouts = useStillRollouts();
-  const requests = useMissedRequests();
-  const asked = { services, zones, hosts, rollouts, "change requests": requests };
-  const last = useStored(NAMESPACE);
-  const namespace = last === "" ? namespaces.data?.[0]?.name : last;
-  if (cluster.error?.status === 403) {
-    // Who sees only namespaces has nothing to oversee.
-    return <Navigate to="/namespaces" replace />;
-  }
   return (
     <Screen title="Overview">
       <Loaded query={cluster}>
         {(status) => (
           <div className="overview">
-            {/* What was well when a node answered last may not be any more. */}
+            {/* A stale status must not be reported as healthy. */}
             {!cluster.isError && (
-              <State
-                status={status}
-                alarms={alarmsOf({
-                  cluster: status,
-                  ...(services.data && { services: services.data.services }),
-                  ...(zones.data && { zones: zones.data }),
-                  ...(hosts.data && { hosts: hosts.data }),
-                  ...(rollouts.data && { rollouts: rollouts.data }),
-                  ...(requests.data && { requests: requests.data }),
-                  ...(namespace !== undefined && { namespace }),
-                  unread: ofUnread(asked),
-                })}
-                awaited={awaitedOf(asked)}
+              <AlertPanel
+                title="Cluster"
+                note={faultTolerance(status)}
+                found={clusterAlerts(status)}
               />
             )}
             <Figures status={status} />
-            {namespaces.data?.length === 0 ? (
-              <Welcome />
-            ) : (
-              <div className="overview-lists">
-                <Unhealthy query={services} />
-                <Changes />
-              </div>
-            )}
+            <Allowed verb="read" on="/namespaces">
+              <AllNamespaces isStale={cluster.isError} />
+            </Allowed>
           </div>
         )}
       </Loaded>
     </Screen>
   );
+}
+
+function AllNamespaces({ isStale }: { isStale: boolean }) {
+  const services = useFailingServices();
+  const zones = useZones();
+  const hosts = useHosts();
+  const rollouts = useStillRollouts();
+  const requests = useMissedRequests();
+  const namespace = useDefaultNamespace();
+  const isEmpty = useNamespaces().data?.length === 0;
+  const { canWithin } = usePermissions();
+  return (
+    <>
+      <AlertPanel
+        title="Services"
+        found={serviceAlerts(services.data?.services, zones.data, hosts.data, namespace)}
+        sources={{ services, zones, hosts }}
+        hideIfEmpty={isStale}
+      />
+      <AlertPanel
+        title="Configuration"
+        found={configAlerts(rollouts.data, requests.data)}
+        sources={{ rollouts, "change requests": requests }}
+        hideIfEmpty
+      />
+      {isEmpty && canWithin("admin", "/namespaces") ? (
+        <Welcome />
+      ) : (
+        <div className="overview-lists">
+          <Unhealthy query={services} />
+          <Changes />
+        </div>
+      )}
+    </>
+  );
+}
+
+function faultTolerance(status: ClusterStatus): string {
+  const { members, reachable, needed, spare } = quorumOf(status);
+  if (members === 1) return `Single node (${status.node}), no fault tolerance.`;
+  const summary = `${reachable} of ${members} members reachable.`;
+  if (reachable < needed) return `${summary} Quorum requires ${needed}.`;
+  return `${summary} Tolerates ${spare === 0 ? "no further failures" : counted(spare, "failure")}.`;
 }

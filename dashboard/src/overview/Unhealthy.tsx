@@ -6,7 +6,7 @@ import { serviceAddress } from "../ui/addresses";
 import { Loaded } from "../ui/Loaded";
 import { counted, whole } from "../ui/numbers";
 import { When } from "../ui/time";
-import { isDrained } from "./alarms";
+import { isDrained } from "./alerts";
 import type { FailingService, FailingServices } from "./api";
 
 /** The services that do not do well, whatever namespace they are in. */
@@ -21,14 +21,14 @@ export function Unhealthy({ query }: { query: UseQueryResult<FailingServices> })
           services.length === 0 ? (
             <p className="muster-subtle">
               {total === 0
-                ? "No service is registered yet."
-                : `${counted(total, "service")}, and nothing is wrong.`}
+                ? "No services registered yet."
+                : `${counted(total, "service")}, none unhealthy.`}
             </p>
           ) : (
             <>
               <Services services={services} />
               {!complete && (
-                <p className="muster-subtle">These are the first {whole(services.length)}.</p>
+                <p className="muster-subtle">Showing the first {whole(services.length)}.</p>
               )}
             </>
           )
@@ -45,7 +45,7 @@ function Services({ services }: { services: readonly FailingService[] }) {
         <Tr>
           <Th>Service</Th>
           <Th>Namespace</Th>
-          <Th>Passing</Th>
+          <Th>Healthy</Th>
         </Tr>
       </Thead>
       <Tbody>
@@ -64,7 +64,7 @@ function Services({ services }: { services: readonly FailingService[] }) {
                 <Passing service={service} />{" "}
                 {service.protected && (
                   <span className="muster-subtle">
-                    protected since <When at={service.protected.sinceMillis} />
+                    protection started <When at={service.protected.sinceMillis} />
                   </span>
                 )}
               </Td>

@@ -4,18 +4,18 @@ import { CurlLine } from "../ui/Teach";
 
 const STEPS = [
   [
-    "Make a namespace",
-    "It keeps what belongs together, such as all that one team runs in one environment.",
+    "Create a namespace",
+    "A namespace groups configs and services, typically for one team or environment.",
     "curl -X PUT $api/namespaces/shop",
   ],
   [
     "Publish a configuration",
-    "Applications that wait for it have it at once; every release is kept.",
+    "Watching applications receive it immediately. Each change is recorded as a release.",
     "curl -X PUT $api/namespaces/shop/configs/checkout/application.yaml --data-binary 'payment: card'",
   ],
   [
     "Register a service",
-    "It is found by everybody for as long as it gives a sign of life.",
+    "Clients can discover the instance for as long as it sends heartbeats.",
     `curl -X PUT $api/namespaces/shop/services/cart/instances/cart-1 -H 'Content-Type: application/json' -d '{"address":"10.0.0.1","port":8080}'`,
   ],
 ] as const;
@@ -32,10 +32,10 @@ export function Welcome() {
           variant="primary"
           component={(properties) => <Link {...properties} to="/namespaces" />}
         >
-          Make a namespace here
+          Create namespace
         </Button>
       </div>
-      <p className="muster-subtle">The cluster is ready, and empty. Three steps to begin with:</p>
+      <p className="muster-subtle">The cluster is ready. Get started in three steps:</p>
       <ol>
         {STEPS.map(([title, reason, command]) => (
           <li key={title}>

@@ -1,6 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import type { ChangePage } from "../api/changes";
 import { get, getAll, type Schemas } from "../api/http";
+import { useCan } from "../api/permissions";
 import { every } from "../api/queries";
 
 export type FailingService = Schemas["NamespacedService"];
@@ -21,7 +22,7 @@ const HOSTS_MAX = 1_000;
 const ZONES_MAX = 10_000;
 /** Of what waits for a decision, so much is read. */
 const AWAITED_MAX = 1_000;
-/** What could not be read raises an alarm, which must not stay for want of another try. */
+/** What could not be read raises an alert, which must not stay for want of another try. */
 const JUDGED_MILLIS = 15_000;
 
 /** Services of all namespaces that do not do well. */
@@ -63,6 +64,7 @@ export function useLastChanges() {
 export function useZones() {
   return useQuery({
     queryKey: ["overview", "zones"],
+    enabled: useCan("read", "/zones"),
     queryFn: async ({ signal }) =>
       (await getAll<Schemas["Zone"]>("zones", "zones", { signal, max: ZONES_MAX })).entries,
     meta: { watches: ["/muster/zones"] },
@@ -73,6 +75,7 @@ export function useZones() {
 export function useHosts() {
   return useQuery({
     queryKey: ["overview", "hosts"],
+    enabled: useCan("read", "/hosts"),
     queryFn: async ({ signal }) =>
       (await getAll<Schemas["Host"]>("hosts", "hosts", { signal, max: HOSTS_MAX })).entries,
     meta: { watches: ["/muster/hosts"] },

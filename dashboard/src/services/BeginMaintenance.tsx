@@ -19,22 +19,22 @@ export function BeginMaintenance({
   const beginning = useMutation({
     mutationFn: () => beginMaintenance(address.trim(), reason.trim()),
     onSuccess: ({ instances }) => {
-      notify(`${counted(instances, "instance")} at ${address.trim()} out of traffic`);
+      notify(`Maintenance started on ${address.trim()} (${counted(instances, "instance")})`);
       onClose();
     },
   });
   return (
     <FormDialog
-      title="Begin maintenance"
-      action="Take out of traffic"
+      title="Start maintenance"
+      action="Start"
       isReady={address.trim() !== "" && reason.trim() !== ""}
       doing={beginning}
       onSubmit={beginning.mutate}
       onClose={onClose}
     >
       <Content component="p">
-        All instances at this address get no more traffic, of all services and namespaces, until you
-        end it. Their leases go on.
+        Instances at this address, in all services and namespaces, receive no traffic until you end
+        the maintenance. They stay registered.
       </Content>
       <FormGroup label="Address" fieldId="maintenance-address" isRequired>
         <TextInput

@@ -22,10 +22,10 @@ function Proof({ drain, all }: { drain: Drain; all: Subscribers }) {
   const total = Math.max(all.total, missing);
   if (drain.drained) {
     return (
-      <Alert component="p" isInline variant="success" title="Drained: it can be stopped">
+      <Alert component="p" isInline variant="success" title="Drained: safe to stop">
         {total === 0
-          ? "Nobody follows this service."
-          : `${total === 1 ? "The only subscriber has" : `All ${whole(total)} subscribers have`} confirmed a list without it.`}
+          ? "This service has no subscribers."
+          : `${total === 1 ? "The only subscriber has" : `All ${whole(total)} subscribers have`} confirmed the drain.`}
       </Alert>
     );
   }
@@ -33,10 +33,10 @@ function Proof({ drain, all }: { drain: Drain; all: Subscribers }) {
   const waiting = new Set(unconfirmed.map(subscriberKey));
   const confirmed = all.subscribers.filter((each) => !waiting.has(subscriberKey(each)));
   return (
-    <div className="services-proof" role="group" aria-label="Who knows of the drain">
+    <div className="services-proof" role="group" aria-label="Drain progress">
       <Progress
         size="sm"
-        title="Do not stop it yet: subscribers may still send it traffic"
+        title="Draining: subscribers may still send traffic to this instance"
         value={total - missing}
         max={Math.max(1, total)}
         label={`${whole(total - missing)} of ${whole(total)}`}
@@ -45,7 +45,8 @@ function Proof({ drain, all }: { drain: Drain; all: Subscribers }) {
       <ul>
         {unconfirmed.slice(0, SHOWN_MAX).map((each) => (
           <li key={subscriberKey(each)}>
-            <span className="services-waiting">waits for</span> <SubscriberName subscriber={each} />
+            <span className="services-waiting">waiting for</span>{" "}
+            <SubscriberName subscriber={each} />
           </li>
         ))}
         {missing > SHOWN_MAX && <li>and {whole(missing - SHOWN_MAX)} more</li>}
@@ -77,7 +78,7 @@ export function Unknown({
           isInline
           isPlain
           variant="warning"
-          title={`${silentNodes.join(", ")} cannot tell yet whom ${silentNodes.length === 1 ? "it" : "they"} told: not reachable, or started within the last minute`}
+          title={`Subscribers on ${silentNodes.join(", ")} may be missing (node unreachable or started less than a minute ago)`}
         />
       )}
       {notKept > 0 && (
@@ -86,7 +87,7 @@ export function Unknown({
           isInline
           isPlain
           variant="warning"
-          title={`${counted(notKept, "subscriber")} more than nodes can remember`}
+          title={`${counted(notKept, "subscriber")} not tracked: the tracking limit was reached`}
         />
       )}
     </>

@@ -31,7 +31,7 @@ export function Filters({
   return (
     <>
       <div className="muster-bar services-filters">
-        <Find label="Find an instance" value={words} onChange={setWords} />
+        <Find label="Filter instances" value={words} onChange={setWords} />
         <Choice label="Zone" all="All zones" value={zone} options={zones} onChange={setZone} />
         <Choice label="Tag" all="All tags" value={tag} options={tags} onChange={setTag} />
         <SelectorField label="Selector" value={where} onChange={setWhere} />

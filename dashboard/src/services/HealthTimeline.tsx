@@ -15,7 +15,7 @@ export function HealthTimeline({ history }: { history: InstanceDetail["history"]
   return (
     <section>
       <Title headingLevel="h3" size="md">
-        Health so far
+        Health history
       </Title>
       <div className="services-timeline" aria-hidden>
         {spans.map((span) => (
@@ -27,7 +27,7 @@ export function HealthTimeline({ history }: { history: InstanceDetail["history"]
           />
         ))}
       </div>
-      <ol className="services-history" reversed aria-label="Changes of its health">
+      <ol className="services-history" reversed aria-label="Health history">
         {spans.toReversed().map((span) => (
           <li key={span.atMillis}>
             <StandingLabel standing={span.health} />

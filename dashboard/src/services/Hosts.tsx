@@ -2,6 +2,7 @@ import { Button } from "@patternfly/react-core";
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import type { UseQueryResult } from "@tanstack/react-query";
 import { useState } from "react";
+import { useCan } from "../api/permissions";
 import { Loaded } from "../ui/Loaded";
 import { counted } from "../ui/numbers";
 import { Teach } from "../ui/Teach";
@@ -15,11 +16,12 @@ export function Hosts({ hosts }: { hosts: UseQueryResult<readonly Host[]> }) {
   const [beginning, setBeginning] = useState(false);
   const ending = useAct(async (address: string) => {
     const { instances } = await endMaintenance(address);
-    return `${address} is back, with ${counted(instances, "instance")}`;
+    return `Maintenance ended on ${address} (${counted(instances, "instance")})`;
   });
-  const begin = (
+  const canManage = useCan("admin", "/hosts");
+  const begin = canManage && (
     <Button variant="secondary" onClick={() => setBeginning(true)}>
-      Begin maintenance
+      Start maintenance
     </Button>
   );
   return (
@@ -28,12 +30,12 @@ export function Hosts({ hosts }: { hosts: UseQueryResult<readonly Host[]> }) {
         {(lines) =>
           lines.length === 0 ? (
             <Teach
-              title="No host is in maintenance"
+              title="No hosts in maintenance"
               curl={`curl -X PUT $api/hosts/10.0.0.1/maintenance -H 'Content-Type: application/json' -d '{"reason": "new disk, until 14:00"}'`}
             >
               <p>
-                Maintenance takes all instances at an address out of traffic, of all services and
-                namespaces, and whoever registers there meanwhile. Their leases go on.
+                Maintenance stops traffic to every instance at an address, in all services and
+                namespaces, including instances that register later. They stay registered.
               </p>
               <p>{begin}</p>
             </Teach>
@@ -41,7 +43,7 @@ export function Hosts({ hosts }: { hosts: UseQueryResult<readonly Host[]> }) {
             <>
               <div className="muster-bar services-filters">
                 <span className="muster-subtle">
-                  All instances at these addresses get no traffic, in any namespace.
+                  Instances at these addresses receive no traffic in any namespace.
                 </span>
                 <span className="muster-spring" />
                 {begin}
@@ -52,7 +54,7 @@ export function Hosts({ hosts }: { hosts: UseQueryResult<readonly Host[]> }) {
                     <Th>Address</Th>
                     <Th>Reason</Th>
                     <Th>Since</Th>
-                    <Th screenReaderText="What can be done" />
+                    <Th screenReaderText="Actions" />
                   </Tr>
                 </Thead>
                 <Tbody>
@@ -66,16 +68,18 @@ export function Hosts({ hosts }: { hosts: UseQueryResult<readonly Host[]> }) {
                         <When at={host.since} />
                       </Td>
                       <Td isActionCell>
-                        <Button
-                          variant="secondary"
-                          size="sm"
-                          aria-label={`End maintenance of ${host.address}`}
-                          isLoading={ending.isPending && ending.variables === host.address}
-                          isDisabled={ending.isPending}
-                          onClick={() => ending.mutate(host.address)}
-                        >
-                          End maintenance
-                        </Button>
+                        {canManage && (
+                          <Button
+                            variant="secondary"
+                            size="sm"
+                            aria-label={`End maintenance of ${host.address}`}
+                            isLoading={ending.isPending && ending.variables === host.address}
+                            isDisabled={ending.isPending}
+                            onClick={() => ending.mutate(host.address)}
+                          >
+                            End maintenance
+                          </Button>
+                        )}
                       </Td>
                     </Tr>
                   ))}

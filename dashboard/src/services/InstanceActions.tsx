@@ -1,10 +1,17 @@
 import { Button } from "@patternfly/react-core";
 import { useState } from "react";
 import { call } from "../api/http";
+import { useCan } from "../api/permissions";
 import { ConfirmByName } from "../ui/ConfirmByName";
 import { notify } from "../ui/notices";
 import { counted } from "../ui/numbers";
-import { endMaintenance, pathOf, type InstanceDetail, type ServiceName } from "./api";
+import {
+  endMaintenance,
+  pathOf,
+  useCanOnService,
+  type InstanceDetail,
+  type ServiceName,
+} from "./api";
 import { BeginMaintenance } from "./BeginMaintenance";
 import { useAct } from "./Parts";
 
@@ -23,40 +30,48 @@ export function InstanceActions({
   const [removing, setRemoving] = useState(false);
   const drain = useAct(async () => {
     await call(draining ? "DELETE" : "PUT", pathOf(name, "instances", id, "drain"));
-    return draining ? `${id} is back in traffic` : `${id} gets no new traffic`;
+    return draining ? `${id} is back in service` : `Draining ${id}`;
   });
   const returning = useAct(async () => {
     const { instances } = await endMaintenance(address);
-    return `${address} is back, with ${counted(instances, "instance")}`;
+    return `Maintenance ended on ${address} (${counted(instances, "instance")})`;
   });
+  const canRegister = useCanOnService("register", name);
+  const canMaintain = useCan("admin", "/hosts");
+  if (!canRegister && !canMaintain) return null;
   return (
     <div className="muster-bar">
-      <Button
-        size="sm"
-        variant={draining ? "secondary" : "primary"}
-        isLoading={drain.isPending}
-        isDisabled={drain.isPending}
-        onClick={() => drain.mutate()}
-      >
-        {draining ? "Undo drain" : "Drain"}
-      </Button>
-      {maintenance === undefined ? (
-        <Button size="sm" variant="secondary" onClick={() => setMaintaining(true)}>
-          Maintain its host
-        </Button>
-      ) : (
+      {canRegister && (
         <Button
           size="sm"
-          variant="secondary"
-          isDisabled={returning.isPending}
-          onClick={() => returning.mutate()}
+          variant={draining ? "secondary" : "primary"}
+          isLoading={drain.isPending}
+          isDisabled={drain.isPending}
+          onClick={() => drain.mutate()}
         >
-          End maintenance
+          {draining ? "Undo drain" : "Drain"}
         </Button>
       )}
-      <Button size="sm" variant="secondary" isDanger onClick={() => setRemoving(true)}>
-        Deregister
-      </Button>
+      {canMaintain &&
+        (maintenance === undefined ? (
+          <Button size="sm" variant="secondary" onClick={() => setMaintaining(true)}>
+            Start host maintenance
+          </Button>
+        ) : (
+          <Button
+            size="sm"
+            variant="secondary"
+            isDisabled={returning.isPending}
+            onClick={() => returning.mutate()}
+          >
+            End maintenance
+          </Button>
+        ))}
+      {canRegister && (
+        <Button size="sm" variant="secondary" isDanger onClick={() => setRemoving(true)}>
+          Deregister
+        </Button>
+      )}
       {maintaining && <BeginMaintenance address={address} onClose={() => setMaintaining(false)} />}
       {removing && (
         <ConfirmByName
@@ -64,17 +79,17 @@ export function InstanceActions({
           name={id}
           action="Deregister"
           revision={instance.revision}
-          meanwhile={() => `It is ${instance.health} at ${address} now.`}
+          meanwhile={() => `The instance is now ${instance.health} at ${address}.`}
           onConfirm={async (ifRevision) => {
             await call("DELETE", pathOf(name, "instances", id), { ifRevision });
-            notify(`${id} is deregistered`);
+            notify(`${id} deregistered`);
             onGone();
           }}
           onClose={() => setRemoving(false)}
         >
           <p>
-            It leaves all lists at once. A process that still runs registers again with its next
-            sign of life: drain it instead, and stop it when that is proven.
+            The instance is removed from discovery immediately, but a running process registers
+            again on its next heartbeat. To remove it gracefully, drain it and then stop it.
           </p>
         </ConfirmByName>
       )}

@@ -6,7 +6,7 @@ import { useInstance, type InstanceDetail, type ServiceName } from "./api";
 import { DrainProof } from "./DrainProof";
 import { HealthTimeline } from "./HealthTimeline";
 import { InstanceActions } from "./InstanceActions";
-import { Looks } from "./Looks";
+import { HealthChecks } from "./HealthChecks";
 import { InstanceStanding } from "./Parts";
 import { Registration } from "./Registration";
 
@@ -47,10 +47,7 @@ export function InstancePanel({
           <Button variant="plain" aria-label="Close" icon={<TimesIcon />} onClick={onClose} />
         </div>
         {gone ? (
-          <p>
-            It is not registered: it was deregistered, or has been silent for too long. It appears
-            here when it registers again.
-          </p>
+          <p>Instance not found. It was deregistered or its lease expired.</p>
         ) : (
           <Loaded query={instance}>
             {(detail) => <Detail name={name} instance={detail} onClose={onClose} />}
@@ -79,7 +76,7 @@ function Detail({
         </p>
       )}
       {instance.draining && <DrainProof name={name} id={instance.id} />}
-      <Looks instance={instance} />
+      <HealthChecks instance={instance} />
       <HealthTimeline history={instance.history} />
       <Registration instance={instance} />
     </div>

@@ -57,7 +57,7 @@ function List({ name, chosen }: { name: ServiceName; chosen: string }) {
                 isInline
                 isPlain
                 variant="info"
-                title={`These are the first ${whole(all.length)}. A selector finds the others.`}
+                title={`Showing the first ${whole(all.length)} instances. Use a selector to narrow the list.`}
               />
             )}
             {shown.length > 0 ? (
@@ -68,7 +68,7 @@ function List({ name, chosen }: { name: ServiceName; chosen: string }) {
                 keyOf={(instance) => instance.id}
               />
             ) : (
-              <p className="services-nothing">No instance is like that.</p>
+              <p className="services-nothing">No matching instances.</p>
             )}
           </>
         )}
@@ -81,11 +81,10 @@ function NoInstance({ name: { namespace, service } }: { name: ServiceName }) {
   const at = `$api/namespaces/${namespace}/services/${service}/instances/${service}-1`;
   return (
     <Teach
-      title="No instance is registered"
+      title="No instances"
       curl={`curl -X PUT ${at} -H 'Content-Type: application/json' -d '{"address": "10.0.0.1", "port": 8080}'`}
     >
-      It appears here as soon as it registers. Repeat the request every few seconds: that keeps its
-      lease.
+      Register an instance with this request, and repeat it every few seconds to renew the lease.
     </Teach>
   );
 }

@@ -30,7 +30,7 @@ export function InstanceStanding({ instance }: { instance: Instance }) {
       {instance.kept && (
         <span className="muster-subtle" title={`The ${instance.keptBy ?? "service"} is protected`}>
           {" "}
-          served on
+          still served
         </span>
       )}
     </>

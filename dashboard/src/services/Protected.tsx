@@ -22,18 +22,18 @@ export function EndProtection({
 }) {
   return (
     <ConfirmByName
-      title={`End the protection of this ${kind}?`}
+      title={`End protection for this ${kind}?`}
       name={name}
       action="End protection"
       onConfirm={async () => {
         await call("DELETE", path);
-        notify(`${name} is protected no more`);
+        notify(`Protection ended for ${name}`);
       }}
       onClose={onClose}
     >
       <p>
-        Instances that are still silent get no more traffic, and are removed after their grace. Do
-        this if you know that they are really gone.
+        Instances with expired leases stop receiving traffic and are removed after their grace
+        period. Continue only if you know that they are down.
       </p>
     </ConfirmByName>
   );
@@ -44,10 +44,12 @@ export function ProtectedAlert({
   name,
   path,
   protection,
+  canEnd,
 }: {
   name: string;
   path: string;
   protection: Protection;
+  canEnd: boolean;
 }) {
   const [ending, setEnding] = useState(false);
   return (
@@ -56,16 +58,17 @@ export function ProtectedAlert({
         component="p"
         isInline
         variant="warning"
-        title={`Protected: ${whole(protection.lost)} of ${whole(protection.of)} instances fell silent at once`}
+        title={`Protected: ${whole(protection.lost)} of ${whole(protection.of)} instances stopped sending heartbeats`}
         actionLinks={
-          <Button variant="link" isInline onClick={() => setEnding(true)}>
-            End protection
-          </Button>
+          canEnd && (
+            <Button variant="link" isInline onClick={() => setEnding(true)}>
+              End protection
+            </Button>
+          )
         }
       >
-        That is likelier the network than all of them. The last known good instances are served on
-        until they are heard of again; the protection ends <When at={protection.untilMillis} /> at
-        the latest.
+        This may be a network partition, so discovery keeps returning the last healthy instances
+        until heartbeats resume. Protection ends <When at={protection.untilMillis} /> at the latest.
       </Alert>
       {ending && (
         <EndProtection kind="service" name={name} path={path} onClose={() => setEnding(false)} />

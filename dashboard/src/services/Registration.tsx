@@ -25,7 +25,7 @@ export function Registration({ instance }: { instance: InstanceDetail }) {
     ),
     ["Zone", [zone, region].filter(Boolean).join(", ")],
     ["Version", version],
-    ["Weight", `asks for ${whole(weight)}`],
+    ["Weight", `${whole(weight)} (as registered)`],
     [
       "Tags",
       tags.length > 0 &&
@@ -60,8 +60,8 @@ export function Registration({ instance }: { instance: InstanceDetail }) {
 }
 
 function leaseOf({ ttlSeconds, graceSeconds }: InstanceDetail): string {
-  if (ttlSeconds === undefined) return "none: it stays until it is deregistered";
+  if (ttlSeconds === undefined) return "none (persistent)";
   return graceSeconds === undefined
     ? `${ttlSeconds} s`
-    : `${ttlSeconds} s, and ${graceSeconds} s of grace`;
+    : `${ttlSeconds} s, grace period ${graceSeconds} s`;
 }

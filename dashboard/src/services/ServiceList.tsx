@@ -19,12 +19,12 @@ export function ServiceList({ namespace }: { namespace: string }) {
       {(lines) =>
         lines.length === 0 ? (
           <Teach
-            title="No service is registered here"
+            title="No services registered"
             icon={CubesIcon}
             curl={`curl -X PUT $api/namespaces/${namespace}/services/cart/instances/cart-1 -H 'Content-Type: application/json' -d '{"address": "10.0.0.1", "port": 8080}'`}
           >
-            An instance registers with its address when it starts, and repeats that every few
-            seconds: it is gone from everybody&apos;s lists soon after it falls silent.
+            Instances register on startup and send a heartbeat every few seconds. They are removed
+            when the heartbeats stop.
           </Teach>
         ) : (
           <Lines namespace={namespace} lines={lines} />
@@ -56,9 +56,9 @@ function Lines({ namespace, lines }: { namespace: string; lines: readonly Servic
   return (
     <>
       <div className="muster-bar services-filters">
-        <Find label="Find a service" value={words} onChange={setWords} />
+        <Find label="Filter services" value={words} onChange={setWords} />
         <Switch
-          label={`Only failing (${whole(failures.length)})`}
+          label={`Unhealthy only (${whole(failures.length)})`}
           isChecked={failing !== ""}
           onChange={(_, on) => setFailing(on ? "true" : "")}
         />
@@ -73,9 +73,7 @@ function Lines({ namespace, lines }: { namespace: string; lines: readonly Servic
         <VirtualTable label="Services" rows={shown} columns={columns} keyOf={(line) => line.name} />
       ) : (
         <p className="services-nothing">
-          {failing && wanted === ""
-            ? "Nothing fails: all instances of all services pass, but for those that are drained."
-            : "No service is like that."}
+          {failing && wanted === "" ? "No unhealthy services." : "No matching services."}
         </p>
       )}
     </>
@@ -99,7 +97,7 @@ function columnsOf(namespace: string): readonly Column<ServiceLine>[] {
       ),
     },
     {
-      name: "Passing",
+      name: "Healthy",
       width: "minmax(9rem, 1fr)",
       cell: ({ passing, instances, drained = 0 }) => (
         <HealthBar passing={passing} drained={drained} total={instances} />

@@ -1,7 +1,7 @@
 import { useParams } from "react-router";
 import { Screen } from "../ui/Page";
 import { UrlTabs } from "../ui/UrlTabs";
-import { pathOf, useInstances, useSettings, type ServiceName } from "./api";
+import { pathOf, useCanOnService, useInstances, useSettings, type ServiceName } from "./api";
 import { Instances } from "./Instances";
 import { ProtectedAlert } from "./Protected";
 import { SettingsTab } from "./SettingsTab";
@@ -19,6 +19,7 @@ function Parts({ name }: { name: ServiceName }) {
   const { namespace, service } = name;
   const settings = useSettings(name);
   const protection = useInstances(name).data?.protected;
+  const canWrite = useCanOnService("write", name);
   const about = [settings.data?.description, settings.data?.owner].filter(Boolean).join(" · ");
   return (
     <Screen
@@ -27,10 +28,15 @@ function Parts({ name }: { name: ServiceName }) {
       labels={about !== "" && <span className="muster-subtle">{about}</span>}
     >
       {protection && (
-        <ProtectedAlert name={service} path={pathOf(name, "protection")} protection={protection} />
+        <ProtectedAlert
+          name={service}
+          path={pathOf(name, "protection")}
+          protection={protection}
+          canEnd={canWrite}
+        />
       )}
       <UrlTabs
-        label={`Parts of ${service}`}
+        label={`Service ${service}`}
         tabs={[
           { key: "instances", title: "Instances", content: () => <Instances name={name} /> },
           { key: "weights", title: "Weights", content: () => <Weights name={name} /> },

@@ -27,6 +27,7 @@ export function ServicesPage() {
           },
           {
             key: "zones",
+            isHidden: !zones.isEnabled,
             title: (
               <>
                 Zones{" "}
@@ -41,6 +42,7 @@ export function ServicesPage() {
           },
           {
             key: "hosts",
+            isHidden: !hosts.isEnabled,
             title: (
               <>
                 Maintenance{" "}

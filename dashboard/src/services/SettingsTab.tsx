@@ -5,7 +5,14 @@ import { ConfirmByName } from "../ui/ConfirmByName";
 import { Hint } from "../ui/Hint";
 import { Loaded } from "../ui/Loaded";
 import { notify } from "../ui/notices";
-import { pathOf, useSet, useSettings, type ServiceName, type Settings } from "./api";
+import {
+  pathOf,
+  useCanOnService,
+  useSet,
+  useSettings,
+  type ServiceName,
+  type Settings,
+} from "./api";
 import { SaveBar, useDraft } from "./draft";
 import { readMetadata, writeMetadata } from "./metadata";
 
@@ -39,6 +46,8 @@ function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings })
   const draft = useDraft(fieldsOf(stored), stored.revision);
   const saving = useSet(name);
   const [resetting, setResetting] = useState(false);
+  const canWrite = useCanOnService("write", name);
+  const readOnly = !canWrite && { readOnlyVariant: "default" as const };
   const fields = draft.value;
   const edit = (part: Partial<Fields>) => draft.edit({ ...fields, ...part });
   const save = () =>
@@ -58,7 +67,7 @@ function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings })
       {
         onSuccess: () => {
           draft.discard();
-          notify(`The settings of ${name.service} are saved`);
+          notify(`Settings saved for ${name.service}`);
         },
       },
     );
@@ -67,6 +76,7 @@ function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings })
       <FormGroup label="Owner" fieldId="service-owner">
         <TextInput
           id="service-owner"
+          {...readOnly}
           value={fields.owner}
           placeholder="team-cart"
           onChange={(_, owner) => edit({ owner })}
@@ -75,6 +85,7 @@ function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings })
       <FormGroup label="Description" fieldId="service-description">
         <TextInput
           id="service-description"
+          {...readOnly}
           value={fields.description}
           onChange={(_, description) => edit({ description })}
         />
@@ -82,6 +93,7 @@ function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings })
       <FormGroup label="Metadata" fieldId="service-metadata">
         <TextArea
           id="service-metadata"
+          {...readOnly}
           className="muster-mono"
           resizeOrientation="vertical"
           rows={3}
@@ -89,11 +101,12 @@ function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings })
           placeholder="tier=1"
           onChange={(_, metadata) => edit({ metadata })}
         />
-        <Hint>One entry a line: key=value</Hint>
+        <Hint>One key=value pair per line.</Hint>
       </FormGroup>
-      <FormGroup label="Protect if more than (%)" fieldId="service-threshold">
+      <FormGroup label="Protection threshold (%)" fieldId="service-threshold">
         <TextInput
           id="service-threshold"
+          {...readOnly}
           type="number"
           min={0}
           max={100}
@@ -102,13 +115,14 @@ function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings })
           onChange={(_, percent) => edit({ percent })}
         />
         <Hint>
-          of the instances fall silent at once: then the last known good ones are served on. 100
-          never protects.
+          If more than this percentage of instances stop sending heartbeats at once, discovery keeps
+          returning the last healthy instances. 100 disables protection.
         </Hint>
       </FormGroup>
-      <FormGroup label="Protect for at most (minutes)" fieldId="service-protection">
+      <FormGroup label="Maximum protection time (minutes)" fieldId="service-protection">
         <TextInput
           id="service-protection"
+          {...readOnly}
           type="number"
           min={0}
           className="services-weight"
@@ -116,28 +130,31 @@ function SettingsForm({ name, stored }: { name: ServiceName; stored: Settings })
           onChange={(_, minutes) => edit({ minutes })}
         />
       </FormGroup>
-      <SaveBar draft={draft} saving={saving} onSave={save} />
-      {stored.revision > 0 && !draft.edited && (
+      {canWrite && <SaveBar draft={draft} saving={saving} onSave={save} />}
+      {canWrite && stored.revision > 0 && !draft.edited && (
         <div>
           <Button variant="link" isDanger isInline onClick={() => setResetting(true)}>
-            Set everything back to the defaults
+            Reset to defaults
           </Button>
         </div>
       )}
       {resetting && (
         <ConfirmByName
-          title="Set this service back to the defaults?"
+          title="Reset service settings?"
           name={name.service}
-          action="Set back"
+          action="Reset"
           revision={stored.revision}
           meanwhile={() => <Now settings={stored} />}
           onConfirm={async (ifRevision) => {
             await call("DELETE", pathOf(name), { ifRevision });
-            notify(`${name.service} has the default settings`);
+            notify(`Settings reset for ${name.service}`);
           }}
           onClose={() => setResetting(false)}
         >
-          <p>Its owner, description, protection and weights are forgotten. Its instances stay.</p>
+          <p>
+            This resets the owner, description, metadata, protection settings and weights. Instances
+            stay registered.
+          </p>
         </ConfirmByName>
       )}
     </Form>
@@ -151,12 +168,12 @@ function Now({ settings }: { settings: Settings }) {
     ["Owner", owner],
     ["Description", description],
     ["Metadata", metadata.replaceAll("\n", ", ")],
-    ["Protected", `if more than ${percent} % fall silent, for ${minutes} minutes`],
+    ["Protection", `threshold ${percent}%, up to ${minutes} minutes`],
     ["Weights", settings.weights.map(({ where, weight }) => `${where}: ${weight}`).join(", ")],
   ];
   return (
     <>
-      This is set now:
+      Current settings:
       <ul>
         {set
           .filter(([, value]) => value !== "")

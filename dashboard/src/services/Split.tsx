@@ -21,13 +21,13 @@ export function Split({
   return (
     <div className="services-split-traffic">
       <strong>
-        {one.where}: <span>{percent} %</span>
+        {one.where}: <span>{percent}%</span>
       </strong>
       <input
         type="range"
         min={0}
         max={100}
-        aria-label={`Percent of the traffic to ${one.where}`}
+        aria-label={`Traffic percentage for ${one.where}`}
         value={percent}
         onChange={(event) => {
           const [first, second] = split(Number(event.target.value), [ones, others]);
@@ -38,7 +38,7 @@ export function Split({
         }}
       />
       <strong>
-        {other.where}: <span>{100 - percent} %</span>
+        {other.where}: <span>{100 - percent}%</span>
       </strong>
     </div>
   );

@@ -4,7 +4,7 @@ import type { Subscriber } from "./api";
 export function SubscriberName({ subscriber }: { subscriber: Subscriber }) {
   const { client, address, userAgent, kind, node } = subscriber;
   return (
-    <span title={`${kind} from ${address}, ${userAgent || "no user agent"}, at ${node}`}>
+    <span title={`${kind} from ${address}, ${userAgent || "no user agent"}, on ${node}`}>
       {client ?? `${address} ${userAgent}`}
     </span>
   );

@@ -15,7 +15,7 @@ const COLUMNS: readonly Column<Subscriber>[] = [
     cell: (subscriber) => <SubscriberName subscriber={subscriber} />,
   },
   {
-    name: "Has revision",
+    name: "Confirmed revision",
     width: "minmax(10rem, 1fr)",
     cell: (subscriber) => (
       <>
@@ -29,13 +29,13 @@ const COLUMNS: readonly Column<Subscriber>[] = [
     ),
   },
   {
-    name: "Told of",
-    width: "minmax(6rem, 0.7fr)",
+    name: "Sent revision",
+    width: "minmax(8rem, 0.7fr)",
     wideOnly: true,
     cell: ({ told }) => told !== undefined && whole(told),
   },
   {
-    name: "Follows",
+    name: "Query",
     width: "minmax(8rem, 2fr)",
     wideOnly: true,
     cell: ({ query }) => {
@@ -50,13 +50,13 @@ const COLUMNS: readonly Column<Subscriber>[] = [
     },
   },
   {
-    name: "By",
+    name: "Connection",
     width: "minmax(7rem, 0.8fr)",
     wideOnly: true,
-    cell: ({ kind, node }) => `${kind} at ${node}`,
+    cell: ({ kind, node }) => `${kind} on ${node}`,
   },
   {
-    name: "Heard",
+    name: "Last seen",
     width: "minmax(6rem, 0.7fr)",
     wideOnly: true,
     cell: ({ connected, heardSecondsAgo }) =>
@@ -75,18 +75,18 @@ export function Subscribers({ name }: { name: ServiceName }) {
           <Unknown silentNodes={silentNodes} notKept={notKept} />
           {total === 0 ? (
             <Teach
-              title="Nobody follows this service"
+              title="No subscribers"
               curl={`curl "${at}?health=passing" -H 'Muster-Client: cart-frontend-1' -H 'If-None-Match: "0"' -H 'Prefer: wait=30'`}
             >
-              Clients that wait for changes are listed here, with what they know. Before an instance
-              stops, a drain waits until all of them have a list without it.
+              Clients that watch this service appear here. A drain completes when all of them have
+              confirmed it.
             </Teach>
           ) : (
             <>
               <p className="muster-subtle services-lead">
                 {subscribers.length < total
-                  ? `The ${whole(subscribers.length)} furthest behind of ${whole(total)} subscribers.`
-                  : `${counted(total, "subscriber")}, the oldest revision first.`}
+                  ? `Showing ${whole(subscribers.length)} of ${whole(total)} subscribers, oldest revision first.`
+                  : `${counted(total, "subscriber")}, oldest revision first.`}
               </p>
               <VirtualTable
                 label="Subscribers"

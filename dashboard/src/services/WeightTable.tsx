@@ -14,77 +14,88 @@ export function WeightTable({
 }: {
   weights: readonly Weight[];
   traffic: Traffic;
-  onChange: (weights: readonly Weight[]) => void;
+  /** Omit for a read-only table. */
+  onChange?: (weights: readonly Weight[]) => void;
 }) {
   const change = (index: number, part: Partial<Weight>) =>
-    onChange(weights.map((each, at) => (at === index ? { ...each, ...part } : each)));
+    onChange?.(weights.map((each, at) => (at === index ? { ...each, ...part } : each)));
   return (
     <>
       <Table aria-label="Weights" variant="compact">
         <Thead>
           <Tr>
-            <Th width={40}>Instances that are</Th>
-            <Th>In traffic</Th>
-            <Th>Weight of each</Th>
-            <Th width={25}>Part of the traffic</Th>
-            <Th screenReaderText="Remove" />
+            <Th width={40}>Selector</Th>
+            <Th>Serving</Th>
+            <Th>Instance weight</Th>
+            <Th width={25}>Traffic</Th>
+            {onChange && <Th screenReaderText="Remove" />}
           </Tr>
         </Thead>
         <Tbody>
           {weights.map(({ where, weight }, index) => (
             <Tr key={index}>
-              <Td dataLabel="Instances that are">
-                <SelectorField
-                  label={`Selector ${index + 1}`}
-                  value={where}
-                  onChange={(next) => change(index, { where: next })}
-                />
+              <Td dataLabel="Selector">
+                {onChange ? (
+                  <SelectorField
+                    label={`Selector ${index + 1}`}
+                    value={where}
+                    onChange={(next) => change(index, { where: next })}
+                  />
+                ) : (
+                  <code>{where}</code>
+                )}
                 {traffic.problems[index] !== undefined && (
                   <div className="services-problem">{traffic.problems[index]}</div>
                 )}
               </Td>
-              <Td dataLabel="In traffic">{whole(traffic.counts[index] ?? 0)}</Td>
-              <Td dataLabel="Weight of each">
-                <TextInput
-                  type="number"
-                  min={0}
-                  max={10_000}
-                  className="services-weight"
-                  aria-label={`Weight ${index + 1}`}
-                  value={weight}
-                  onChange={(_, next) =>
-                    change(index, {
-                      weight: Math.min(10_000, Math.max(0, Math.trunc(Number(next)))),
-                    })
-                  }
-                />
+              <Td dataLabel="Serving">{whole(traffic.counts[index] ?? 0)}</Td>
+              <Td dataLabel="Instance weight">
+                {onChange ? (
+                  <TextInput
+                    type="number"
+                    min={0}
+                    max={10_000}
+                    className="services-weight"
+                    aria-label={`Weight ${index + 1}`}
+                    value={weight}
+                    onChange={(_, next) =>
+                      change(index, {
+                        weight: Math.min(10_000, Math.max(0, Math.trunc(Number(next)))),
+                      })
+                    }
+                  />
+                ) : (
+                  whole(weight)
+                )}
               </Td>
-              <Td dataLabel="Part of the traffic">
+              <Td dataLabel="Traffic">
                 <Share part={traffic.shares[index]} />
               </Td>
-              <Td isActionCell>
-                <Button
-                  variant="plain"
-                  aria-label={`Remove selector ${index + 1}`}
-                  icon={<TimesIcon />}
-                  onClick={() => onChange(weights.filter((_, at) => at !== index))}
-                />
-              </Td>
+              {onChange && (
+                <Td isActionCell>
+                  <Button
+                    variant="plain"
+                    aria-label={`Remove selector ${index + 1}`}
+                    icon={<TimesIcon />}
+                    onClick={() => onChange(weights.filter((_, at) => at !== index))}
+                  />
+                </Td>
+              )}
             </Tr>
           ))}
         </Tbody>
       </Table>
       <p className="muster-subtle">
-        The first selector that picks an instance decides.{" "}
+        The first matching selector applies.{" "}
         {traffic.others > 0 &&
-          `No selector picks ${counted(traffic.others, "instance")}: each has the weight that it asks for.`}
+          `The registered weight applies to ${counted(traffic.others, "unmatched instance")}.`}
       </p>
     </>
   );
 }
 
 function Share({ part }: { part: number | undefined }) {
-  if (part === undefined) return <span className="muster-subtle">known once it is saved</span>;
+  if (part === undefined) return <span className="muster-subtle">calculated after saving</span>;
   const percent = 100 * part;
   return (
     <span className="services-health">
@@ -92,7 +103,7 @@ function Share({ part }: { part: number | undefined }) {
         <span style={{ width: `${percent}%` }} />
       </span>
       <span className="services-number">
-        {percent > 0 && percent < 1 ? "< 1" : Math.round(percent)} %
+        {percent > 0 && percent < 1 ? "< 1" : Math.round(percent)}%
       </span>
     </span>
   );

@@ -4,6 +4,7 @@ import { Loaded } from "../ui/Loaded";
 import { notify } from "../ui/notices";
 import { Teach } from "../ui/Teach";
 import {
+  useCanOnService,
   useInstances,
   usePicks,
   useSet,
@@ -46,6 +47,7 @@ function Editor({
 }) {
   const draft = useDraft<readonly Weight[]>(stored.weights, stored.revision);
   const saving = useSet(name, "weights");
+  const canWrite = useCanOnService("write", name);
   const weights = draft.value;
   const traffic = useTraffic(name, weights, stored.weights, instances);
   const versions = distinct(instances, ({ version }) => version ?? []);
@@ -53,35 +55,38 @@ function Editor({
   if (weights.length === 0 && !draft.edited) {
     return (
       <Teach
-        title="Every instance has the weight that it asks for"
+        title="No weight overrides"
         icon={BalanceIcon}
         curl={`curl -X PUT $api/namespaces/${name.namespace}/services/${name.service}/weights -H 'Content-Type: application/json' -d '{"weights": [{"where": "version=2.1", "weight": 10}, {"where": "version=2.0", "weight": 90}]}'`}
       >
         <p>
-          Weights by selector shift traffic between groups of instances, in one step for all
-          consumers: blue and green, a canary.
+          Instances use their registered weight. Override it by selector to shift traffic for a
+          canary or blue-green deployment.
         </p>
-        <div className="muster-bar services-begin">
-          {versions.length > 1 && (
-            <Button
-              onClick={() =>
-                draft.edit(
-                  versions
-                    .slice(0, WEIGHTS_MAX)
-                    .map((version) => ({ where: `version=${quoted(version)}`, weight: 1 })),
-                )
-              }
-            >
-              Split by version
+        {canWrite && (
+          <div className="muster-bar services-begin">
+            {versions.length > 1 && (
+              <Button
+                onClick={() =>
+                  draft.edit(
+                    versions
+                      .slice(0, WEIGHTS_MAX)
+                      .map((version) => ({ where: `version=${quoted(version)}`, weight: 1 })),
+                  )
+                }
+              >
+                Split by version
+              </Button>
+            )}
+            <Button variant="secondary" onClick={() => draft.edit([{ where: "", weight: 1 }])}>
+              Add selector
             </Button>
-          )}
-          <Button variant="secondary" onClick={() => draft.edit([{ where: "", weight: 1 }])}>
-            Begin with a selector
-          </Button>
-        </div>
+          </div>
+        )}
       </Teach>
     );
   }
+  if (!canWrite) return <WeightTable weights={weights} traffic={traffic} />;
   return (
     <div className="services-weights">
       <Split weights={weights} traffic={traffic} onChange={draft.edit} />
@@ -92,7 +97,7 @@ function Editor({
         isDisabled={weights.length >= WEIGHTS_MAX}
         onClick={() => draft.edit([...weights, { where: "", weight: 1 }])}
       >
-        Add a selector
+        Add selector
       </Button>
       <SaveBar
         draft={draft}
@@ -104,7 +109,7 @@ function Editor({
             {
               onSuccess: () => {
                 draft.discard();
-                notify("All consumers get the new weights");
+                notify("Weights saved");
               },
             },
           )

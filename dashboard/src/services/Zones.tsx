@@ -2,6 +2,7 @@ import { Button, Label } from "@patternfly/react-core";
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import type { UseQueryResult } from "@tanstack/react-query";
 import { useState } from "react";
+import { useCan } from "../api/permissions";
 import { Loaded } from "../ui/Loaded";
 import { whole } from "../ui/numbers";
 import { Teach } from "../ui/Teach";
@@ -12,31 +13,32 @@ import { EndProtection } from "./Protected";
 /** The zones that instances say they are in, over all namespaces. */
 export function Zones({ zones }: { zones: UseQueryResult<readonly Zone[]> }) {
   const [ending, setEnding] = useState<string>();
+  const canManage = useCan("admin", "/zones");
   return (
     <Loaded query={zones}>
       {(lines) =>
         lines.length === 0 ? (
           <Teach
-            title="No instance says where it is"
+            title="No zones"
             curl={`curl -X PUT $api/namespaces/shop/services/cart/instances/cart-1 -H 'Content-Type: application/json' -d '{"address": "10.0.0.1", "port": 8080, "zone": "eu-1a"}'`}
           >
-            Instances that register with a zone are offered to the consumers near them first. And a
-            zone that falls silent as a whole is protected: it is likelier that its network failed.
+            Register instances with a zone so that clients can prefer nearby ones. If a whole zone
+            stops sending heartbeats, Muster assumes a network partition and keeps its instances.
           </Teach>
         ) : (
           <>
             <p className="muster-subtle services-lead">
-              Of all namespaces. A zone that falls silent as a whole is protected: its last known
-              good instances are served on.
+              Zones span all namespaces. If a whole zone stops sending heartbeats, it becomes
+              protected: discovery keeps returning its last healthy instances.
             </p>
             <Table aria-label="Zones" variant="compact">
               <Thead>
                 <Tr>
                   <Th>Zone</Th>
                   <Th>Instances</Th>
-                  <Th>In traffic</Th>
+                  <Th>Serving</Th>
                   <Th>Protection</Th>
-                  <Th screenReaderText="What can be done" />
+                  <Th screenReaderText="Actions" />
                 </Tr>
               </Thead>
               <Tbody>
@@ -44,10 +46,12 @@ export function Zones({ zones }: { zones: UseQueryResult<readonly Zone[]> }) {
                   <Tr key={zone.zone}>
                     <Td dataLabel="Zone">{zone.zone}</Td>
                     <Td dataLabel="Instances">{whole(zone.instances)}</Td>
-                    <Td dataLabel="In traffic">
+                    <Td dataLabel="Serving">
                       {whole(zone.serving)}
                       {zone.kept > 0 && (
-                        <span className="muster-subtle">, {whole(zone.kept)} of them silent</span>
+                        <span className="muster-subtle">
+                          , {whole(zone.kept)} without heartbeats
+                        </span>
                       )}
                     </Td>
                     <Td dataLabel="Protection">
@@ -56,15 +60,15 @@ export function Zones({ zones }: { zones: UseQueryResult<readonly Zone[]> }) {
                           <Label isCompact color="orange">
                             protected
                           </Label>{" "}
-                          begun <When at={zone.protected.sinceMillis} />, ends{" "}
+                          started <When at={zone.protected.sinceMillis} />, ends{" "}
                           <When at={zone.protected.untilMillis} />
                         </>
                       ) : (
-                        <span className="muster-subtle">not needed</span>
+                        <span className="muster-subtle">inactive</span>
                       )}
                     </Td>
                     <Td isActionCell>
-                      {zone.protected && (
+                      {zone.protected && canManage && (
                         <Button
                           variant="secondary"
                           size="sm"

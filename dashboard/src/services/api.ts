@@ -8,6 +8,7 @@ import {
 } from "@tanstack/react-query";
 import { call, get, getAll, type ApiProblem, type Schemas } from "../api/http";
 import { pathIn } from "../api/namespaces";
+import { resourceIn, useCan, type Verb } from "../api/permissions";
 import { every } from "../api/queries";
 
 export type ServiceLine = Schemas["ServiceLine"];
@@ -38,6 +39,11 @@ const PROOF_POLLED_MILLIS = 1_000;
 /** Where the API has a service, or something of it. */
 export function pathOf({ namespace, service }: ServiceName, ...below: readonly string[]): string {
   return ["namespaces", namespace, "services", service, ...below].map(encodeURIComponent).join("/");
+}
+
+/** Whether the current user has this permission on the service. */
+export function useCanOnService(verb: Verb, { namespace, service }: ServiceName): boolean {
+  return useCan(verb, resourceIn(namespace, "services", service));
 }
 
 function keyOf({ namespace, service }: ServiceName, ...below: readonly string[]) {
@@ -167,7 +173,8 @@ export function useDrain(name: ServiceName, id: string) {
 
 export function useZones() {
   return useQuery({
-    queryKey: ["services", "zones"],
+    queryKey: ["zones"],
+    enabled: useCan("read", "/zones"),
     queryFn: async ({ signal }) =>
       (await getAll<Zone>("zones", "zones", { signal, max: SERVICES_MAX })).entries,
     refetchInterval: every(POLLED_MILLIS),
@@ -177,7 +184,8 @@ export function useZones() {
 
 export function useHosts() {
   return useQuery({
-    queryKey: ["services", "hosts"],
+    queryKey: ["hosts"],
+    enabled: useCan("read", "/hosts"),
     queryFn: async ({ signal }) =>
       (await getAll<Host>("hosts", "hosts", { signal, max: SERVICES_MAX })).entries,
     meta: { watches: ["/muster/hosts"] },

@@ -34,7 +34,7 @@ export function columnsOf(chosen: string): readonly Column<Instance>[] {
   return [
     ...always,
     {
-      name: "Why",
+      name: "Reason",
       width: "minmax(8rem, 2fr)",
       wideOnly: true,
       cell: (instance) => <Reason instance={instance} />,
@@ -74,7 +74,7 @@ function Reason({ instance }: { instance: Instance }) {
   if (standing === "draining" && instance.drainingSinceMillis !== undefined) {
     return (
       <span className="muster-subtle">
-        begun <When at={instance.drainingSinceMillis} />
+        started <When at={instance.drainingSinceMillis} />
       </span>
     );
   }

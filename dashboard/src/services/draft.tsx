@@ -50,14 +50,14 @@ export function SaveBar<T>({
           component="p"
           isInline
           variant="warning"
-          title="Somebody has changed the settings of this service meanwhile"
+          title="Someone else changed these settings while you were editing"
           actionLinks={
             <>
               <Button variant="link" isInline onClick={draft.discard}>
-                Show what is there now
+                Load latest
               </Button>
               <Button variant="link" isInline onClick={draft.rebase}>
-                Go on with mine
+                Keep my changes
               </Button>
             </>
           }

@@ -28,10 +28,10 @@ export function SessionPage() {
     <Screen
       title={session.data?.owner || id}
       trail={[["Sessions", "/sessions"]]}
-      labels={ended && <Label color="red">has ended</Label>}
+      labels={ended && <Label color="red">ended</Label>}
     >
       {ended ? (
-        <p>What it owned is gone.</p>
+        <p>This session has ended. Its locks and ephemeral nodes were released.</p>
       ) : (
         <Loaded query={session}>
           {(detail) => (
@@ -49,9 +49,9 @@ export function SessionPage() {
 function Facts({ session }: { session: SessionDetail }) {
   const facts: readonly (readonly [string, ReactNode])[] = [
     ["Session", <span className="muster-mono">{session.id}</span>],
-    ["Opened", <When at={session.openedMillis} />],
-    ["Time to live", duration(session.ttlSeconds * 1000)],
-    ["Left", <TimeLeft session={session} />],
+    ["Created", <When at={session.openedMillis} />],
+    ["TTL", duration(session.ttlSeconds * 1000)],
+    ["Expires in", <TimeLeft session={session} />],
   ];
   return (
     <DescriptionList isCompact isAutoFit autoFitMinModifier={{ default: "10rem" }}>
@@ -70,15 +70,15 @@ function Owned({ session }: { session: SessionDetail }) {
   return (
     <>
       <Title headingLevel="h2" size="lg" className="sessions-owned">
-        Goes with it
+        Ephemeral nodes
       </Title>
       {session.paths.length === 0 ? (
-        <p className="muster-subtle">It owns nothing.</p>
+        <p className="muster-subtle">This session owns no nodes.</p>
       ) : (
-        <Table aria-label="Nodes that it owns" variant="compact">
+        <Table aria-label="Ephemeral nodes" variant="compact">
           <Thead>
             <Tr>
-              <Th>What</Th>
+              <Th>Resource</Th>
               <Th>Node</Th>
             </Tr>
           </Thead>
@@ -87,7 +87,7 @@ function Owned({ session }: { session: SessionDetail }) {
               const screen = screenOf(path, isUnknown);
               return (
                 <Tr key={path}>
-                  <Td dataLabel="What">
+                  <Td dataLabel="Resource">
                     {screen ? <Link to={screen.to}>{screen.name}</Link> : "ephemeral node"}
                   </Td>
                   <Td dataLabel="Node" modifier="breakWord">
@@ -103,7 +103,7 @@ function Owned({ session }: { session: SessionDetail }) {
       )}
       {session.nodes > session.paths.length && (
         <p className="muster-subtle">
-          The first {whole(session.paths.length)} of {whole(session.nodes)}.
+          Showing {whole(session.paths.length)} of {whole(session.nodes)}.
         </p>
       )}
     </>

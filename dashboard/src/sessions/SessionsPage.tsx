@@ -16,24 +16,24 @@ const COLUMNS: readonly Column<Session>[] = [
   {
     name: "Owner",
     width: "minmax(8rem, 2fr)",
-    cell: ({ owner }) => owner || <span className="muster-subtle">did not say</span>,
+    cell: ({ owner }) => owner || <span className="muster-subtle">unnamed</span>,
   },
   { name: "Session", width: "11.5rem", cell: ({ id }) => <SessionLink id={id} /> },
-  { name: "Owns", width: "6rem", cell: ({ nodes }) => whole(nodes), wideOnly: true },
+  { name: "Nodes", width: "6rem", cell: ({ nodes }) => whole(nodes), wideOnly: true },
   {
-    name: "Opened",
+    name: "Created",
     width: "10rem",
     cell: ({ openedMillis }) => <When at={openedMillis} />,
     wideOnly: true,
   },
   {
-    name: "Time to live",
+    name: "TTL",
     width: "8rem",
     cell: ({ ttlSeconds }) => duration(ttlSeconds * 1000),
     wideOnly: true,
   },
   {
-    name: "Left",
+    name: "Expires in",
     width: "7.5rem",
     cell: (session) => <TimeLeft session={session} />,
     wideOnly: true,
@@ -52,8 +52,8 @@ export function SessionsPage() {
               title="No sessions"
               curl={`curl -X POST $api/sessions -H 'Content-Type: application/json' -d '{"ttlSeconds": 300, "owner": "billing on host 7"}'`}
             >
-              A session is somebody's presence: locks, memberships and ephemeral nodes last as long
-              as it does.
+              A client keeps its session alive with heartbeats. Its locks, memberships and ephemeral
+              nodes are released when the session ends.
             </Teach>
           ) : (
             <Listed sessions={entries} complete={complete} />
@@ -73,7 +73,7 @@ function Listed({ sessions, complete }: { sessions: readonly Session[]; complete
   return (
     <>
       <div className="sessions-bar">
-        <Find label="Find an owner or an id" value={words} onChange={setWords} />
+        <Find label="Filter by owner or ID" value={words} onChange={setWords} />
         <span className="muster-subtle">
           {found.length < sessions.length && `${whole(found.length)} of `}
           {complete ? counted(sessions.length, "session") : `the first ${whole(sessions.length)}`}

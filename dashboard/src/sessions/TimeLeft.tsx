@@ -9,7 +9,7 @@ const LATE_SHARE = 1 / 3;
 export function TimeLeft({ session }: { session: Session }) {
   if (session.millisLeft === undefined) {
     return (
-      <span className="muster-subtle" title="Only the leader counts it">
+      <span className="muster-subtle" title="Available on the leader only">
         –
       </span>
     );
@@ -17,7 +17,7 @@ export function TimeLeft({ session }: { session: Session }) {
   const left = duration(session.millisLeft);
   const late = session.millisLeft < session.ttlSeconds * 1000 * LATE_SHARE;
   return late ? (
-    <Label isCompact color="orange" title="It has not been heard of for most of its time to live">
+    <Label isCompact color="orange" title="No heartbeat for most of the TTL">
       {left}
     </Label>
   ) : (

@@ -3,6 +3,7 @@ import { useState } from "react";
 import { useLocation, useNavigate } from "react-router";
 import { useNamespaces } from "../api/namespaces";
 import { Find } from "../ui/Find";
+import { NamespaceLabels } from "../ui/NamespaceLabels";
 
 const SHOWN_MAX = 50;
 
@@ -17,6 +18,8 @@ export function NamespacePicker({ namespace }: { namespace: string }) {
     name.toLowerCase().includes(search.toLowerCase()),
   );
 
+  const current = namespaces.data?.find(({ name }) => name === namespace);
+
   const choose = (name: string) => {
     setOpen(false);
     const screen = /^\/ns\/[^/]+\/([^/]+)/.exec(pathname)?.[1] ?? "configs";
@@ -24,32 +27,39 @@ export function NamespacePicker({ namespace }: { namespace: string }) {
   };
 
   return (
-    <Select
-      isOpen={open}
-      onOpenChange={setOpen}
-      selected={namespace}
-      onSelect={(_, value) => choose(String(value))}
-      toggle={(toggle) => (
-        <MenuToggle ref={toggle} isExpanded={open} onClick={() => setOpen(!open)}>
-          {namespace === "" ? "Select namespace" : namespace}
-        </MenuToggle>
-      )}
-      isScrollable
-    >
-      {(namespaces.data?.length ?? 0) > 10 && (
-        <Find label="Filter namespaces" value={search} onChange={setSearch} />
-      )}
-      <SelectList>
-        {found.slice(0, SHOWN_MAX).map(({ name, description }) => (
-          <SelectOption key={name} value={name} description={description}>
-            {name}
+    <>
+      <Select
+        isOpen={open}
+        onOpenChange={setOpen}
+        selected={namespace}
+        onSelect={(_, value) => choose(String(value))}
+        toggle={(toggle) => (
+          <MenuToggle ref={toggle} isExpanded={open} onClick={() => setOpen(!open)}>
+            {namespace === "" ? "Select namespace" : namespace}
+          </MenuToggle>
+        )}
+        isScrollable
+      >
+        {(namespaces.data?.length ?? 0) > 10 && (
+          <Find label="Filter namespaces" value={search} onChange={setSearch} />
+        )}
+        <SelectList>
+          {found.slice(0, SHOWN_MAX).map((each) => (
+            <SelectOption key={each.name} value={each.name} description={each.description}>
+              {each.name} <NamespaceLabels namespace={each} />
+            </SelectOption>
+          ))}
+          <Divider key="divider" component="li" />
+          <SelectOption key="all" value="">
+            All namespaces
           </SelectOption>
-        ))}
-        <Divider key="divider" component="li" />
-        <SelectOption key="all" value="">
-          All namespaces
-        </SelectOption>
-      </SelectList>
-    </Select>
+        </SelectList>
+      </Select>
+      {current && (
+        <span className="muster-wide">
+          <NamespaceLabels namespace={current} />
+        </span>
+      )}
+    </>
   );
 }

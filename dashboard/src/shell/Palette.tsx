@@ -118,7 +118,7 @@ export function Palette({ namespace, onClose }: { namespace: string; onClose: ()
             <MenuList id="palette-found" aria-label="Results">
               {found.map((target, index) => (
                 <MenuItem
-                  key={`${target.kind} ${target.path}`}
+                  key={`${target.kind} ${target.name}`}
                   id={`palette-${index}`}
                   itemId={index}
                   isFocused={index === at}

@@ -20,11 +20,12 @@ import MoonIcon from "@patternfly/react-icons/dist/esm/icons/moon-icon";
 import SearchIcon from "@patternfly/react-icons/dist/esm/icons/search-icon";
 import SunIcon from "@patternfly/react-icons/dist/esm/icons/sun-icon";
 import { lazy, Suspense, useEffect, useState } from "react";
-import { Link, Outlet, useLocation } from "react-router";
+import { Link, matchPath, Outlet, useLocation } from "react-router";
 import { useMe } from "../api/me";
 import { useUnknown } from "../api/namespaces";
 import { Notices } from "../ui/notices";
 import { NAMESPACE, useStored } from "../ui/stored";
+import { useDefaultNamespace } from "../ui/useDefaultNamespace";
 import { keepFocus } from "./focus";
 import { LiveBadge } from "./LiveBadge";
 import { NamespacePicker } from "./NamespacePicker";
@@ -42,6 +43,8 @@ const NARROW = matchMedia("(max-width: 1199px)");
 /** What is around every screen. */
 export function Shell() {
   const me = useMe();
+  // Pages decide what to offer from the user's permissions.
+  if (!me.isFetched) return null;
   return me.error?.status === 401 ? (
     <Suspense>
       <SignIn singleSignOn={me.error.body.singleSignOn === true} />
@@ -53,7 +56,8 @@ export function Shell() {
 
 function Frame() {
   const { pathname, key } = useLocation();
-  const named = namespaceOf(pathname);
+  const fallback = useDefaultNamespace();
+  const named = namespaceOf(pathname) ?? fallback;
   const isUnknown = useUnknown()(named);
   const namespace = isUnknown ? "" : named;
   /** Where the palette was opened: it is gone as soon as one is elsewhere, such as by the browser's Back. */
@@ -195,9 +199,9 @@ function Menu({
       {groups.map(([title, places]) => {
         const items = places.map((place) => {
           const path = pathIn(place, namespace);
-          const active = path === "/" ? pathname === "/" : `${pathname}/`.startsWith(`${path}/`);
+          const active = matchPath({ path: place.path, end: path === "/" }, pathname) !== null;
           return (
-            <NavItem key={path} itemId={path} isActive={active}>
+            <NavItem key={place.path} itemId={place.path} isActive={active}>
               <Link to={path} aria-current={active ? "page" : undefined}>
                 {place.name}
               </Link>
@@ -207,7 +211,7 @@ function Menu({
         return title === "" ? (
           <NavList key={title}>{items}</NavList>
         ) : (
-          <NavGroup key={title} title={title === "Namespace" ? namespace : title}>
+          <NavGroup key={title} title={title === "Namespace" ? namespace || title : title}>
             {items}
           </NavGroup>
         );

@@ -1,5 +1,6 @@
-import { usePermissions, type Verb } from "../api/permissions";
-import { NAMESPACE } from "../ui/stored";
+import { useNamespaces } from "../api/namespaces";
+import { resourceIn, usePermissions, type Verb } from "../api/permissions";
+import { ALL_KINDS } from "../coordination/kinds";
 
 export interface Place {
   readonly name: string;
@@ -9,6 +10,8 @@ export interface Place {
   readonly words: string;
   /** The permission that the page requires: a verb and a resource. */
   readonly needs?: `${Verb} /${string}`;
+  /** Parts of the namespace. The page requires read permission somewhere in one of them. */
+  readonly readsAnyOf?: readonly string[];
 }
 
 /** Screens in groups, as the navigation has them. */
@@ -21,7 +24,7 @@ const PLACES: Places = [
       {
         name: "Overview",
         path: "/",
-        words: "home status alarms health",
+        words: "home status alerts health",
         needs: "read /cluster",
       },
       { name: "Namespaces", path: "/namespaces", words: "create delete first steps" },
@@ -30,11 +33,17 @@ const PLACES: Places = [
   [
     "Namespace",
     [
-      { name: "Configs", path: "/ns/:namespace/configs", words: "items settings properties yaml" },
+      {
+        name: "Configs",
+        path: "/ns/:namespace/configs",
+        words: "items settings properties yaml",
+        readsAnyOf: ["configs"],
+      },
       {
         name: "Change requests",
         path: "/ns/:namespace/changes",
         words: "review approvals publish schedule freeze",
+        needs: "read /namespaces/:namespace/configs",
       },
       {
         name: "Effective",
@@ -52,6 +61,7 @@ const PLACES: Places = [
         name: "Coordination",
         path: "/ns/:namespace/coordination",
         words: "locks elections semaphores queues counters barriers groups",
+        readsAnyOf: ALL_KINDS,
       },
     ],
   ],
@@ -88,11 +98,15 @@ const PLACES: Places = [
   ],
 ];
 
-/** The screens that one may see, those of a namespace only if there is one. */
+/** The pages that the user may open. In an empty cluster, namespace pages lead to the first steps. */
 export function usePlaces(namespace: string): Places {
-  const groups = PLACES.filter(([title]) => title !== "Namespace" || namespace !== "");
-  const { can } = usePermissions();
-  const isAllowed = ({ needs }: Place) => {
+  const isEmpty = useNamespaces().data?.length === 0;
+  const groups = PLACES.filter(([title]) => title !== "Namespace" || namespace !== "" || isEmpty);
+  const { can, canWithin } = usePermissions();
+  const isAllowed = ({ needs, readsAnyOf }: Place) => {
+    if (readsAnyOf) {
+      return readsAnyOf.some((part) => canWithin("read", resourceIn(namespace, part)));
+    }
     if (needs === undefined) return true;
     const [verb, resource] = needs.split(" ") as [Verb, string];
     return can(verb, resource.replace(":namespace", namespace));
@@ -102,13 +116,14 @@ export function usePlaces(namespace: string): Places {
 
 /** The path of a place in a namespace. */
 export function pathIn(place: Place, namespace: string): string {
+  if (namespace === "" && place.path.startsWith("/ns/")) return "/namespaces";
   return place.path.replace(":namespace", encodeURIComponent(namespace));
 }
 
-/** The namespace that an address names; else the one that was looked at last. */
-export function namespaceOf(pathname: string): string {
+/** The namespace in a URL path, if there is one. */
+export function namespaceOf(pathname: string): string | undefined {
   const named = /^\/ns\/([^/]+)/.exec(pathname)?.[1];
-  if (named === undefined) return NAMESPACE.get();
+  if (named === undefined) return undefined;
   try {
     return decodeURIComponent(named);
   } catch {

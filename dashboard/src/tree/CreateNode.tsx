@@ -15,9 +15,9 @@ import { useCreateNode, type NewNode } from "./api";
 import { childOf } from "./folders";
 
 const KINDS: Readonly<Record<NewNode["kind"], string>> = {
-  persistent: "Stays until it is deleted",
-  ttl: "Goes when nothing changes for a time",
-  container: "Goes after its last child",
+  persistent: "Persistent: kept until deleted",
+  ttl: "TTL: deleted after a period without changes",
+  container: "Container: deleted after its last child",
 };
 
 /** Creates a node below another one, and goes there. */
@@ -41,8 +41,8 @@ export function CreateNode({ parent, onClose }: { parent: string; onClose: () =>
     );
   return (
     <FormDialog
-      title="Create a child"
-      description={`Below ${parent}`}
+      title="Create child"
+      description={`Parent: ${parent}`}
       action="Create"
       isReady={name !== "" || sequential}
       doing={creating}
@@ -58,11 +58,11 @@ export function CreateNode({ parent, onClose }: { parent: string; onClose: () =>
           value={name}
           onChange={(_, value) => setName(value)}
         />
-        <Hint>With slashes, what is missing between is created, too.</Hint>
+        <Hint>Use slashes for a nested path. Missing parents are created.</Hint>
       </FormGroup>
       <Checkbox
         id="node-sequential"
-        label="End the name in the next number"
+        label="Sequential (append a sequence number)"
         isChecked={sequential}
         onChange={(_, value) => setSequential(value)}
       />
@@ -77,7 +77,7 @@ export function CreateNode({ parent, onClose }: { parent: string; onClose: () =>
           onChange={(_, value) => setData(value)}
         />
       </FormGroup>
-      <FormGroup label="How long it lives" fieldId="node-kind">
+      <FormGroup label="Type" fieldId="node-kind">
         <FormSelect
           id="node-kind"
           value={kind}
@@ -89,7 +89,7 @@ export function CreateNode({ parent, onClose }: { parent: string; onClose: () =>
         </FormSelect>
       </FormGroup>
       {kind === "ttl" && (
-        <FormGroup label="Seconds without a change" fieldId="node-ttl">
+        <FormGroup label="TTL (seconds)" fieldId="node-ttl">
           <TextInput
             id="node-ttl"
             type="number"

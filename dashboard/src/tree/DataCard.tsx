@@ -9,6 +9,7 @@ import {
 } from "@patternfly/react-core";
 import DownloadIcon from "@patternfly/react-icons/dist/esm/icons/download-icon";
 import { useState } from "react";
+import { useCan } from "../api/permissions";
 import { Loaded } from "../ui/Loaded";
 import { bytes as size } from "../ui/numbers";
 import { useUrlState } from "../ui/useUrlState";
@@ -26,7 +27,8 @@ export function DataCard({ node }: { node: NodeStat }) {
   const [edited, setEdited] = useState<NodeData>();
   const forms = data.data ? formsOf(data.data.bytes) : [];
   const form = forms.find((each) => each === wanted) ?? forms[0];
-  const editable = !isReserved(node.path) && data.data && textOf(data.data.bytes) !== undefined;
+  const canWrite = useCan("write", `/tree${node.path}`) && !isReserved(node.path);
+  const editable = canWrite && data.data && textOf(data.data.bytes) !== undefined;
   return (
     <Card isCompact>
       <CardHeader
@@ -35,7 +37,7 @@ export function DataCard({ node }: { node: NodeStat }) {
           actions: edited === undefined && (
             <>
               {node.bytes > 0 && forms.length > 1 && (
-                <ToggleGroup isCompact aria-label="Show the data as">
+                <ToggleGroup isCompact aria-label="Display format">
                   {forms.map((each) => (
                     <ToggleGroupItem
                       key={each}
@@ -101,7 +103,7 @@ function Content({ text, cut }: { text: string; cut: boolean }) {
       <pre className="tree-content" tabIndex={0} aria-label="Data">
         {text}
       </pre>
-      {cut && <p className="muster-subtle">This is the beginning. Download it to see all.</p>}
+      {cut && <p className="muster-subtle">Truncated. Download the node to see all of its data.</p>}
     </>
   );
 }

@@ -34,7 +34,7 @@ export function DataEditor({
       { text, ifRevision: seen },
       {
         onSuccess: () => {
-          notify(`${nameOf(path)} is saved`);
+          notify(`${nameOf(path)} saved`);
           onClose();
         },
         onError: (problem) => {
@@ -69,19 +69,19 @@ export function DataEditor({
       />
       {overtaken ? (
         <Overtaken
-          action="Go on with mine"
+          action="Keep my changes"
           onSeen={() => {
             setting.reset();
             setSeen(now.revision);
           }}
         >
-          This is there now:
-          <pre className="tree-content" tabIndex={0} aria-label="What is there now">
+          Current data:
+          <pre className="tree-content" tabIndex={0} aria-label="Current data">
             {shownAs(now.bytes, formsOf(now.bytes)[0] ?? "text").text}
           </pre>
         </Overtaken>
       ) : (
-        setting.isError && <ProblemAlert problem={setting.error} title="It was not saved" />
+        setting.isError && <ProblemAlert problem={setting.error} title="Save failed" />
       )}
       <ActionGroup>
         <Button type="submit" isLoading={setting.isPending} isDisabled={!ready}>

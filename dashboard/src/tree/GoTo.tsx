@@ -18,7 +18,7 @@ export function GoTo({ path }: { path: string }) {
         setTyped("");
       }}
     >
-      <Find label="Go to a path, or a name below" value={typed} onChange={setTyped} />
+      <Find label="Go to path" value={typed} onChange={setTyped} />
     </div>
   );
 }

@@ -1,6 +1,7 @@
 import { Button, Flex } from "@patternfly/react-core";
 import { useState } from "react";
 import { useNavigate } from "react-router";
+import { usePermissions } from "../api/permissions";
 import { ConfirmByName } from "../ui/ConfirmByName";
 import { notify } from "../ui/notices";
 import { bytes, counted } from "../ui/numbers";
@@ -13,17 +14,18 @@ import { nameOf, parentOf } from "./folders";
 export function NodeActions({ node }: { node: NodeStat }) {
   const [doing, setDoing] = useState<"create" | "delete">();
   const navigate = useNavigate();
+  const { can, canWithin } = usePermissions();
   if (isReserved(node.path)) return null;
   const close = () => setDoing(undefined);
   const name = nameOf(node.path);
   return (
     <Flex gap={{ default: "gapSm" }}>
-      {node.kind !== "ephemeral" && (
+      {node.kind !== "ephemeral" && canWithin("write", `/tree${node.path}`) && (
         <Button variant="primary" onClick={() => setDoing("create")}>
-          Create a child
+          Create child
         </Button>
       )}
-      {node.path !== "/" && (
+      {node.path !== "/" && can("write", `/tree${node.path}`) && (
         <Button variant="secondary" isDanger onClick={() => setDoing("delete")}>
           Delete
         </Button>
@@ -35,10 +37,10 @@ export function NodeActions({ node }: { node: NodeStat }) {
           name={name}
           action="Delete"
           revision={node.modifiedRevision}
-          meanwhile={() => `Its data is another now, of ${bytes(node.bytes)}.`}
+          meanwhile={() => `The node's data changed. Its size is now ${bytes(node.bytes)}.`}
           onConfirm={async (revision) => {
             await deleteNode(node, revision);
-            notify(`${name} is deleted`);
+            notify(`${name} deleted`);
           }}
           onDone={() => navigate(treeAddress(parentOf(node.path)))}
           onClose={close}
@@ -46,8 +48,8 @@ export function NodeActions({ node }: { node: NodeStat }) {
           <p>
             <code>{node.path}</code>{" "}
             {node.children === 0
-              ? "is deleted with its data."
-              : `is deleted with ${counted(node.children, "child", "children")} and all below.`}
+              ? "and its data will be deleted."
+              : `and its ${counted(node.children, "child", "children")} will be deleted recursively.`}
           </p>
         </ConfirmByName>
       )}

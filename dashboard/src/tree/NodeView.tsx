@@ -21,8 +21,8 @@ export function NodeView({ node }: { node: NodeStat }) {
           variant="info"
           title={
             isForeign(node.path, isUnknown)
-              ? "A program keeps this here, through ZooKeeper's door: it can be read."
-              : "Muster keeps its own things here: they can be read, and are changed on their own screens."
+              ? "Read-only: this node is managed by a ZooKeeper client."
+              : "Read-only: this node is managed by Muster."
           }
           {...(screen && { actionLinks: <Link to={screen.to}>{screen.name}</Link> })}
         />
@@ -36,11 +36,10 @@ export function NodeView({ node }: { node: NodeStat }) {
 function Beginning() {
   return (
     <Card isCompact>
-      <CardTitle component="h2">A place for what programs share</CardTitle>
+      <CardTitle component="h2">Hierarchical key-value store</CardTitle>
       <CardBody>
         <p className="tree-beginning">
-          Nodes have data and children, and are watched. Whatever fits nowhere else can be kept
-          here.
+          Each node holds data, can have children and can be watched. Select a node, or create one:
         </p>
         <CurlLine
           command={`curl -X PUT "$api/tree/jobs/nightly?parents=true" --data-binary 'at 3'`}

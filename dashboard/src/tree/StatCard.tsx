@@ -14,10 +14,10 @@ import { duration, When } from "../ui/time";
 import type { NodeStat } from "./api";
 
 const KINDS: Readonly<Record<NodeStat["kind"], string>> = {
-  persistent: "Stays until it is deleted",
-  ephemeral: "Goes with the session that owns it",
-  ttl: "Goes once nothing has changed on it, or among its children, for so long",
-  container: "Goes some time after its last child",
+  persistent: "Persistent: kept until deleted",
+  ephemeral: "Ephemeral: deleted when its session ends",
+  ttl: "TTL: deleted when the node and its children are unchanged for this long",
+  container: "Container: deleted after its last child",
 };
 
 function Revision({ revision, at }: { revision: number; at: number }) {
@@ -35,13 +35,19 @@ function Revision({ revision, at }: { revision: number; at: number }) {
 /** All that the tree keeps about a node; what a field means is said on hover. */
 export function StatCard({ node }: { node: NodeStat }) {
   const facts: readonly (readonly [string, string, ReactNode])[] = [
-    ["Kind", KINDS[node.kind], node.kind],
+    ["Type", KINDS[node.kind], node.kind],
     ...(node.session === undefined
       ? []
-      : [["Session", "Whose it is", <SessionLink key="session" id={node.session} />] as const]),
+      : [
+          [
+            "Session",
+            "The session that owns the node",
+            <SessionLink key="session" id={node.session} />,
+          ] as const,
+        ]),
     ...(node.ttlSeconds === undefined
       ? []
-      : [["Time to live", KINDS.ttl, duration(node.ttlSeconds * 1000)] as const]),
+      : [["TTL", KINDS.ttl, duration(node.ttlSeconds * 1000)] as const]),
     [
       "Created",
       "The revision that created the node",
@@ -49,12 +55,12 @@ export function StatCard({ node }: { node: NodeStat }) {
     ],
     [
       "Modified",
-      "The revision that set its data last; the ETag to write with If-Match",
+      "The revision of the last data change, used as the ETag for If-Match",
       <Revision key="modified" revision={node.modifiedRevision} at={node.modifiedMillis} />,
     ],
     [
       "Children changed",
-      "The revision in which a child came or went last",
+      "The last revision that added or removed a child",
       <Revision key="children" revision={node.childrenRevision} at={node.childrenMillis} />,
     ],
     [
@@ -62,24 +68,20 @@ export function StatCard({ node }: { node: NodeStat }) {
       "The last revision that changed the node or anything below it",
       whole(node.subtreeRevision),
     ],
-    ["Data", "The size of its data", bytes(node.bytes)],
-    ["Version", "How many times its data was set since it was created", whole(node.version)],
-    [
-      "Attributes version",
-      "How many times its attributes were set since it was created",
-      whole(node.attributesVersion),
-    ],
-    ["Children", "How many there are directly below it", whole(node.children)],
+    ["Data", "Data size", bytes(node.bytes)],
+    ["Version", "Number of data updates", whole(node.version)],
+    ["Attributes version", "Number of attribute updates", whole(node.attributesVersion)],
+    ["Children", "Number of direct children", whole(node.children)],
     [
       "Children created",
-      "How many there have ever been: the next number of a sequential child",
+      "Total children ever created, which is also the next sequence number",
       whole(node.childrenCreated),
     ],
   ];
   const attributes = Object.entries(node.attributes);
   return (
     <Card isCompact>
-      <CardTitle component="h2">Stat</CardTitle>
+      <CardTitle component="h2">Metadata</CardTitle>
       <CardBody>
         <DescriptionList isCompact columnModifier={{ default: "2Col", xl: "3Col" }}>
           {facts.map(([name, meaning, value]) => (

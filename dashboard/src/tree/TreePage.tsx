@@ -44,7 +44,7 @@ export function TreePage() {
         node.data && !gone && path !== "/" ? (
           <Label isCompact>{node.data.kind}</Label>
         ) : (
-          gone && <Label color="red">does not exist</Label>
+          gone && <Label color="red">not found</Label>
         )
       }
       actions={node.data && !gone && <NodeActions key={path} node={node.data} />}

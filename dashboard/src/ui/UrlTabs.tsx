@@ -6,14 +6,16 @@ import { useUrlState } from "./useUrlState";
 export interface TabOf {
   readonly key: string;
   readonly title: ReactNode;
+  readonly isHidden?: boolean;
   readonly content: () => ReactNode;
 }
 
 /** The parts of a screen, of which one is shown; the address says which. The first is shown at first. */
 export function UrlTabs({ label, tabs }: { label: string; tabs: readonly TabOf[] }) {
-  const first = tabs[0]?.key ?? "";
+  const shown = tabs.filter(({ isHidden }) => !isHidden);
+  const first = shown[0]?.key ?? "";
   const [chosen, choose] = useUrlState("tab", first);
-  const active = tabs.some(({ key }) => key === chosen) ? chosen : first;
+  const active = shown.some(({ key }) => key === chosen) ? chosen : first;
   return (
     <Tabs
       aria-label={label}
@@ -23,7 +25,7 @@ export function UrlTabs({ label, tabs }: { label: string; tabs: readonly TabOf[]
       mountOnEnter
       unmountOnExit
     >
-      {tabs.map(({ key, title, content }) => (
+      {shown.map(({ key, title, content }) => (
         <Tab
           key={key}
           ref={key === active ? inSight : undefined}

@@ -11,16 +11,15 @@ import { More } from "./More";
 type Act = Schemas["ActShown"];
 
 /** Who took something away from its holder, or changed who gets in: from where and why. */
-export function ForceAndAccess() {
+export function AdminActions() {
   const found = useActs();
   return (
     <Loaded query={found}>
       {({ pages }) => {
         const acts = pages.flatMap((page) => page.records);
         return acts.length === 0 ? (
-          <Teach title="Nobody used force or changed access">
-            Who releases a lock that somebody else holds is remembered here, with name and reason,
-            and who changes tokens, users, roles and settings of the cluster.
+          <Teach title="No admin actions">
+            Forced releases and changes to tokens, users, roles and cluster settings appear here.
           </Teach>
         ) : (
           <>
@@ -35,32 +34,32 @@ export function ForceAndAccess() {
 
 function Acts({ acts }: { acts: readonly Act[] }) {
   return (
-    <Table aria-label="Force and access" variant="compact">
+    <Table aria-label="Admin actions" variant="compact">
       <Thead>
         <Tr>
-          <Th>When</Th>
-          <Th>What</Th>
-          <Th>Who</Th>
-          <Th>Why</Th>
-          <Th>From</Th>
+          <Th>Time</Th>
+          <Th>Event</Th>
+          <Th>User</Th>
+          <Th>Reason</Th>
+          <Th>Source</Th>
         </Tr>
       </Thead>
       <Tbody>
         {acts.map((act) => (
           <Tr key={act.id}>
-            <Td dataLabel="When" modifier="nowrap">
+            <Td dataLabel="Time" modifier="nowrap">
               <When at={act.atMillis} />
             </Td>
-            <Td dataLabel="What" modifier="breakWord">
+            <Td dataLabel="Event" modifier="breakWord">
               <div>
                 <What act={act} />
               </div>
             </Td>
-            <Td dataLabel="Who">{act.author}</Td>
-            <Td dataLabel="Why" className="muster-message" modifier="breakWord">
+            <Td dataLabel="User">{act.author}</Td>
+            <Td dataLabel="Reason" className="muster-message" modifier="breakWord">
               {act.message}
             </Td>
-            <Td dataLabel="From">{act.from}</Td>
+            <Td dataLabel="Source">{act.from}</Td>
           </Tr>
         ))}
       </Tbody>
@@ -68,7 +67,7 @@ function Acts({ acts }: { acts: readonly Act[] }) {
   );
 }
 
-const ACTIONS: Readonly<Record<string, string>> = { "force-release": "was released" };
+const ACTIONS: Readonly<Record<string, string>> = { "force-release": "force-released" };
 
 /** The subject is its path in the API: `namespaces/shop/locks/orders`. */
 function What({ act }: { act: Act }) {

@@ -5,13 +5,13 @@ import { describeCheck, lookedAt } from "./checks";
 import { StandingLabel } from "./Parts";
 
 /** All that an instance's health is made of: its lease, what it says itself, and its checks. */
-export function Looks({ instance }: { instance: InstanceDetail }) {
+export function HealthChecks({ instance }: { instance: InstanceDetail }) {
   const { components, checks = [], ttlSeconds } = instance;
   const looks = new Map<string, string>();
-  if (ttlSeconds !== undefined) looks.set("lease", `a sign of life every ${ttlSeconds} s`);
+  if (ttlSeconds !== undefined) looks.set("lease", `TTL ${ttlSeconds} s`);
   for (const check of checks) looks.set(`check:${check.id}`, describeCheck(check));
   for (const name of Object.keys(components)) {
-    if (!looks.has(name)) looks.set(name, name === "heartbeat" ? "what it says of itself" : "");
+    if (!looks.has(name)) looks.set(name, name === "heartbeat" ? "self-reported status" : "");
   }
   if (looks.size === 0) return null;
   return (

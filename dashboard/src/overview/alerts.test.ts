@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { lagOf, type ClusterStatus, type NodeFigures } from "../api/cluster";
-import { alarmsOf, headline, type Facts } from "./alarms";
+import { clusterAlerts, configAlerts, headline, serviceAlerts } from "./alerts";
 
 function cluster(away: readonly string[] = [], changes: Partial<ClusterStatus> = {}) {
   return {
@@ -50,30 +50,30 @@ function service(name: string, passing: number, drained?: number) {
   return drained === undefined ? line : { ...line, drained };
 }
 
-const titles = (facts: Facts) => alarmsOf(facts).map(({ title }) => title);
+const titles = (status: ClusterStatus) => clusterAlerts(status).map(({ title }) => title);
 
-test("a cluster without alarms is well, also while a host is in maintenance", () => {
+test("a cluster without alerts is well, also while a host is in maintenance", () => {
   const hosts = [{ address: "10.0.0.1", reason: "new disk", since: "2026-01-01T00:00:00Z" }];
-  expect(headline(alarmsOf({ cluster: cluster() }), [])).toBe("All is well");
-  const alarms = alarmsOf({ cluster: cluster(), hosts });
-  expect(alarms).toHaveLength(1);
-  expect(headline(alarms, [])).toBe("All is well");
+  expect(headline(clusterAlerts(cluster()), [])).toBe("no alerts");
+  const alerts = serviceAlerts([], [], hosts);
+  expect(alerts).toHaveLength(1);
+  expect(headline(alerts, [])).toBe("no alerts");
 });
 
 test("missing members are the worse the fewer may still fail", () => {
-  const [one] = alarmsOf({ cluster: cluster(["n3"]) });
+  const [one] = clusterAlerts(cluster(["n3"]));
   expect(one).toMatchObject({ severity: "warning", title: "n3 is unreachable" });
-  expect(one?.next).toContain("1 more failure can be survived");
-  const [two] = alarmsOf({ cluster: cluster(["n3", "n4"]) });
+  expect(one?.next).toContain("tolerate 1 more failure");
+  const [two] = clusterAlerts(cluster(["n3", "n4"]));
   expect(two).toMatchObject({ severity: "danger", title: "n3 and n4 are unreachable" });
   expect(two?.next).toContain("One more failure stops all writes");
   const lost = cluster(["n3", "n4", "n5"], { leader: null, ready: false });
-  expect(titles({ cluster: lost })).toEqual(["There is no quorum: nothing can be written"]);
+  expect(titles(lost)).toEqual(["Quorum lost: writes are unavailable"]);
 });
 
-test("an election is an alarm of its own", () => {
-  expect(titles({ cluster: cluster([], { leader: null, ready: false }) })).toEqual([
-    "There is no leader: nothing can be written",
+test("an election is an alert of its own", () => {
+  expect(titles(cluster([], { leader: null, ready: false }))).toEqual([
+    "No leader: writes are unavailable",
   ]);
 });
 
@@ -86,10 +86,7 @@ test("nodes that are behind are told of, whoever answers this page, and whether 
   }));
   const all = { nodes: [node("n1"), node("n2"), node("n3", { lag: 2_000 })], silentNodes: [] };
   const seen = cluster([], { leader: "n2", appliedPosition: 0, members, all });
-  expect(titles({ cluster: seen })).toEqual([
-    "n3 lags by 2,000 entries",
-    "n1, which answers this page, is behind",
-  ]);
+  expect(titles(seen)).toEqual(["n3 lags by 2,000 entries", "n1 (this node) is behind"]);
   expect(lagOf(seen)).toEqual({ most: 2_000, unknown: [] });
 });
 
@@ -108,39 +105,39 @@ test("a lag that nobody tells is not known", () => {
 
 test("space that runs out is told of before it is gone", () => {
   const GIB = 2 ** 30;
-  expect(titles({ cluster: cluster([], { dataBytes: 83 }) })).toEqual([
-    "83 % of the data budget is used",
-  ]);
+  expect(titles(cluster([], { dataBytes: 83 }))).toEqual(["83% of the data budget is used"]);
   const full = cluster([], { diskBytes: 100 * GIB, diskFreeBytes: 0.2 * GIB });
-  expect(alarmsOf({ cluster: full })[0]).toMatchObject({
+  expect(clusterAlerts(full)[0]).toMatchObject({
     severity: "danger",
-    title: "The disk of n1 has 205 MiB left",
+    title: "Low disk space on n1: 205 MiB free",
   });
   const roomy = cluster([], { diskBytes: 100 * GIB, diskFreeBytes: 50 * GIB });
-  expect(titles({ cluster: roomy })).toEqual([]);
+  expect(titles(roomy)).toEqual([]);
   const other = node("n3", { diskBytes: 100 * GIB, diskFreeBytes: 5 * GIB });
   const all = { nodes: [node("n1"), other], silentNodes: [] };
-  expect(titles({ cluster: cluster([], { all }) })).toEqual(["The disk of n3 has 5.0 GiB left"]);
+  expect(titles(cluster([], { all }))).toEqual(["Low disk space on n3: 5.0 GiB free"]);
 });
 
 test("what was drained on purpose is no failure", () => {
   const services = [service("all", 0, 3), service("rest-fails", 0, 2)];
-  const alarms = alarmsOf({ cluster: cluster(), services });
-  expect(alarms.map(({ severity, title }) => [severity, title])).toEqual([
-    ["danger", "rest-fails in shop has no passing instance"],
-    ["info", "all in shop is drained as a whole"],
+  const alerts = serviceAlerts(services);
+  expect(alerts.map(({ severity, title }) => [severity, title])).toEqual([
+    ["danger", "shop/rest-fails: no healthy instances"],
+    ["info", "shop/all: all instances drained"],
   ]);
-  expect(headline(alarmsOf({ cluster: cluster(), services: [service("all", 0, 3)] }), [])).toBe(
-    "All is well",
-  );
+  expect(headline(serviceAlerts([service("all", 0, 3)]), [])).toBe("no alerts");
 });
 
 test("the worst comes first, and many services are told of in one line", () => {
   const services = [service("cart", 2), ...["a", "b", "c", "d"].map((name) => service(name, 0))];
-  const alarms = alarmsOf({ cluster: cluster(["n3"]), services });
-  expect(alarms.map(({ severity }) => severity)).toEqual(["danger", "warning", "warning"]);
-  expect(headline(alarms, [])).toBe("4 services have no passing instance, and 2 more");
-  expect(alarms.at(-1)?.link?.to).toBe("/ns/shop/services/cart");
+  const alerts = serviceAlerts(services);
+  expect(alerts.map(({ severity }) => severity)).toEqual(["danger", "warning"]);
+  expect(alerts.map(({ title }) => title)).toEqual([
+    "4 services: no healthy instances",
+    "shop/cart: 1 of 3 instances unhealthy",
+  ]);
+  expect(headline(alerts, [])).toBe("2 alerts");
+  expect(alerts.at(-1)?.link?.to).toBe("/ns/shop/services/cart");
 });
 
 function rolloutOf(name: string, state: string, why?: string) {
@@ -159,26 +156,19 @@ test("what waits for a decision is told of, with the way there", () => {
     ...{ author: "ann", message: "", revision: 3, missed: "it has 1 of 2 approvals" },
     ...{ created: "2026-01-01T00:00:00Z", modified: "2026-01-01T00:00:00Z" },
   };
-  const alarms = alarmsOf({
-    cluster: cluster(),
-    rollouts: [
+  const alerts = configAlerts(
+    [
       rolloutOf("web/limits.yaml", "halted", "1 could not apply it. cart-1: no pool"),
       rolloutOf("web/pools.yaml", "paused", "shop is frozen"),
     ],
-    requests: [{ namespace: "store", request }],
-  });
-  expect(alarms.map(({ title, link }) => [title, link?.to])).toEqual([
-    [
-      "The rollout of web/limits.yaml in shop is halted",
-      "/ns/shop/configs/web/limits.yaml?tab=rollout",
-    ],
-    ["Change request 7 in store was not published at its time", "/ns/store/changes/7"],
-    [
-      "The rollout of web/pools.yaml in shop is paused",
-      "/ns/shop/configs/web/pools.yaml?tab=rollout",
-    ],
+    [{ namespace: "store", request }],
+  );
+  expect(alerts.map(({ title, link }) => [title, link?.to])).toEqual([
+    ["shop/web/limits.yaml: rollout halted", "/ns/shop/configs/web/limits.yaml?tab=rollout"],
+    ["Change request 7 in store missed its schedule", "/ns/store/changes/7"],
+    ["shop/web/pools.yaml: rollout paused", "/ns/shop/configs/web/pools.yaml?tab=rollout"],
   ]);
-  expect(alarms.map(({ next }) => next.split("The reason: ")[1])).toEqual([
+  expect(alerts.map(({ next }) => next.split("Reason: ")[1])).toEqual([
     "1 could not apply it. cart-1: no pool",
     "it has 1 of 2 approvals",
     "shop is frozen",
@@ -187,7 +177,7 @@ test("what waits for a decision is told of, with the way there", () => {
 
 test("of many halted rollouts some are told of, and the others counted", () => {
   const rollouts = ["a", "b", "c", "d", "e"].map((name) => rolloutOf(name, "halted"));
-  const told = titles({ cluster: cluster(), rollouts });
+  const told = configAlerts(rollouts).map(({ title }) => title);
   expect(told).toHaveLength(4);
-  expect(told.at(-1)).toBe("2 more rollouts are halted");
+  expect(told.at(-1)).toBe("2 more halted rollouts");
 });

@@ -17,8 +17,8 @@ const TYPING_MILLIS = 300;
 /** Before the name of a user, for a token may have the same; no name has a slash. */
 const USER = "user/";
 
-/** Can X do Y, and why? */
-export function Ask() {
+/** Tests a permission for a user or token and shows the server's explanation. */
+export function AccessCheck() {
   const [token, setToken] = useUrlState("token");
   const [user, setUser] = useUrlState("user");
   const [verb, setVerb] = useUrlState("verb", "read");
@@ -29,7 +29,7 @@ export function Ask() {
   return (
     <>
       <Form className="access-ask" onSubmit={(event) => event.preventDefault()}>
-        <FormGroup label="May" fieldId="ask-token">
+        <FormGroup label="User or token" fieldId="ask-token">
           <FormSelect
             id="ask-token"
             value={user === "" ? token : `${USER}${user}`}
@@ -38,7 +38,7 @@ export function Ask() {
               setUser(value.startsWith(USER) ? value.slice(USER.length) : "");
             }}
           >
-            <FormSelectOption value="" label="I" />
+            <FormSelectOption value="" label="Current user" />
             <FormSelectOptionGroup label="Users">
               {users.data?.map(({ name }) => (
                 <FormSelectOption key={name} value={`${USER}${name}`} label={name} />
@@ -51,14 +51,14 @@ export function Ask() {
             </FormSelectOptionGroup>
           </FormSelect>
         </FormGroup>
-        <FormGroup label="do" fieldId="ask-verb">
+        <FormGroup label="Permission" fieldId="ask-verb">
           <FormSelect id="ask-verb" value={verb} onChange={(_, value) => setVerb(value)}>
             {VERBS.map(([each]) => (
               <FormSelectOption key={each} value={each} label={each} />
             ))}
           </FormSelect>
         </FormGroup>
-        <FormGroup label="on" fieldId="ask-on">
+        <FormGroup label="Resource" fieldId="ask-on">
           <TextInput
             id="ask-on"
             spellCheck={false}
@@ -75,7 +75,7 @@ export function Ask() {
               isInline
               component="p"
               variant={allowed ? "success" : "danger"}
-              title={allowed ? "Yes" : "No"}
+              title={allowed ? "Allowed" : "Denied"}
             >
               {why}
             </Alert>

@@ -8,8 +8,8 @@ import {
   ModalHeader,
 } from "@patternfly/react-core";
 
-/** Shows a token or a password: the one time that anybody sees it. */
-export function Told({
+/** Shows a new token or password. The server returns it only once. */
+export function CredentialDialog({
   what,
   name,
   secret,
@@ -21,7 +21,7 @@ export function Told({
   secret: string;
   onClose: () => void;
 }) {
-  const title = `The ${what} of ${name}`;
+  const title = `New ${what} for ${name}`;
   return (
     // Not closed by a click beside it: nobody can tell it again.
     <Modal isOpen variant="small" aria-label={title}>
@@ -41,11 +41,11 @@ export function Told({
           isInline
           component="p"
           variant="warning"
-          title="Take it now: it is not shown again"
+          title="Copy it now. It will not be shown again."
         />
       </ModalBody>
       <ModalFooter>
-        <Button onClick={onClose}>I have it</Button>
+        <Button onClick={onClose}>Done</Button>
       </ModalFooter>
     </Modal>
   );

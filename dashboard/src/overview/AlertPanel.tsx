@@ -1,0 +1,63 @@
+import CheckIcon from "@patternfly/react-icons/dist/esm/icons/check-circle-icon";
+import DangerIcon from "@patternfly/react-icons/dist/esm/icons/exclamation-circle-icon";
+import WarningIcon from "@patternfly/react-icons/dist/esm/icons/exclamation-triangle-icon";
+import InfoIcon from "@patternfly/react-icons/dist/esm/icons/info-circle-icon";
+import { Link } from "react-router";
+import { bySeverity, headline, type Alert } from "./alerts";
+import { awaitedOf, ofUnread, type Asked } from "./unread";
+
+const ICONS = { danger: DangerIcon, warning: WarningIcon, info: InfoIcon, success: CheckIcon };
+
+function Sign({ of }: { of: keyof typeof ICONS }) {
+  const Icon = ICONS[of];
+  return <Icon className={`overview-sign overview-${of}`} aria-hidden />;
+}
+
+/** The alerts of one area under a summary, the most severe first. */
+export function AlertPanel({
+  title,
+  note,
+  found,
+  sources = {},
+  hideIfEmpty = false,
+}: {
+  title: string;
+  note?: string;
+  found: readonly Alert[];
+  /** The queries behind the alerts. A failed query is an alert too. */
+  sources?: Asked;
+  hideIfEmpty?: boolean;
+}) {
+  const alerts = bySeverity([...found, ...ofUnread(sources)]);
+  if (hideIfEmpty && alerts.length === 0) return null;
+  const awaited = awaitedOf(sources);
+  const worst = alerts[0]?.severity ?? "info";
+  const state = worst === "info" && awaited.length === 0 ? "success" : worst;
+  return (
+    <section className={`overview-state overview-state-${state}`}>
+      <div className="overview-headline" role="status">
+        <Sign of={state} />
+        <div>
+          <h2>
+            {title}: {headline(alerts, awaited)}
+          </h2>
+          {note && <p className="muster-subtle">{note}</p>}
+        </div>
+      </div>
+      {alerts.length > 0 && (
+        <ul className="overview-alerts" aria-label={`${title} alerts`}>
+          {alerts.map((alert) => (
+            <li key={alert.title}>
+              <Sign of={alert.severity} />
+              <div>
+                <strong>{alert.title}</strong>
+                <span>{alert.next}</span>
+              </div>
+              {alert.link && <Link to={alert.link.to}>{alert.link.name}</Link>}
+            </li>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}

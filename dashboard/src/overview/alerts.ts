@@ -1,0 +1,307 @@
+import { LAG_MAX, quorumOf, type ClusterStatus } from "../api/cluster";
+import type { Schemas } from "../api/http";
+import { requestAddress, rolloutAddress, serviceAddress } from "../ui/addresses";
+import { bytes, counted, listed, whole } from "../ui/numbers";
+import type { FailingService, StillRollout, MissedRequest } from "./api";
+
+export interface Alert {
+  readonly severity: "danger" | "warning" | "info";
+  readonly title: string;
+  /** The suggested next step. */
+  readonly next: string;
+  readonly link?: { readonly name: string; readonly to: string };
+}
+
+type Disk = Pick<Schemas["NodeShown"], "name" | "diskBytes" | "diskFreeBytes">;
+
+const SEVERITIES = ["danger", "warning", "info"] as const;
+const BUDGET_HIGH = 0.8;
+const BUDGET_FULL = 0.95;
+const DISK_LOW = 0.1;
+/** Below this a node neither leads nor writes. */
+const DISK_STOPPED_BYTES = 256 * 2 ** 20;
+/** Beyond this number, alerts of one kind are summarized. */
+const LISTED_MAX = 3;
+
+const MEMBERS = { name: "Members", to: "/cluster" };
+
+/** Alerts about Muster itself: quorum, replication and storage. */
+export function clusterAlerts(cluster: ClusterStatus): Alert[] {
+  return bySeverity([
+    ...ofMembers(cluster),
+    ...ofLag(cluster),
+    ...ofSpace(cluster),
+    ...(cluster.all?.nodes ?? [{ ...cluster, name: cluster.node }]).flatMap(ofDisk),
+  ]);
+}
+
+/**
+ * Alerts about registered services, their zones and their hosts.
+ *
+ * @param namespace whose Services page the zone and host alerts link to
+ */
+export function serviceAlerts(
+  services: readonly FailingService[] = [],
+  zones: readonly Schemas["Zone"][] = [],
+  hosts: readonly Schemas["Host"][] = [],
+  namespace = "",
+): Alert[] {
+  const tab = (name: string, key: string) =>
+    namespace !== "" && {
+      link: { name, to: `/ns/${encodeURIComponent(namespace)}/services?tab=${key}` },
+    };
+  return bySeverity([
+    ...zones
+      .filter((zone) => zone.protected)
+      .map((zone) => ({ ...ofZone(zone), ...tab("Zones", "zones") })),
+    ...ofServices(services),
+    ...hosts.map((host) => ({ ...ofHost(host), ...tab("Hosts", "hosts") })),
+  ]);
+}
+
+/** Alerts about halted or paused rollouts, and change requests that missed their schedule. */
+export function configAlerts(
+  rollouts: readonly StillRollout[] = [],
+  requests: readonly MissedRequest[] = [],
+): Alert[] {
+  const halted = rollouts.filter(isHalted).map(ofHalted);
+  const paused = rollouts.filter((rollout) => !isHalted(rollout)).map(ofPaused);
+  return [
+    ...few(halted, "more halted rollout"),
+    ...few(requests.map(ofRequest), "more overdue change request"),
+    ...few(paused, "more paused rollout"),
+  ];
+}
+
+/** Sorts the most severe first. */
+export function bySeverity(alerts: readonly Alert[]): Alert[] {
+  return alerts.toSorted((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));
+}
+
+/**
+ * Summarizes a group of alerts. Informational ones are not counted.
+ *
+ * @param loading the sources that have not responded yet
+ */
+export function headline(alerts: readonly Alert[], loading: readonly string[]): string {
+  const count = alerts.filter(({ severity }) => severity !== "info").length;
+  if (count > 0) return counted(count, "alert");
+  return loading.length === 0 ? "no alerts" : `checking ${listed(loading)}…`;
+}
+
+function ofMembers(cluster: ClusterStatus): Alert[] {
+  const quorum = quorumOf(cluster);
+  const away = cluster.members.filter((member) => !member.reachable).map(({ name }) => name);
+  const are = `${listed(away)} ${away.length === 1 ? "is" : "are"} unreachable`;
+  const start = `Start ${listed(away)}, or check network connectivity from ${cluster.node}.`;
+  if (quorum.reachable < quorum.needed) {
+    return [
+      {
+        severity: "danger",
+        title: "Quorum lost: writes are unavailable",
+        next: `${are}; ${quorum.needed} of ${quorum.members} members are needed. ${start}`,
+        link: MEMBERS,
+      },
+    ];
+  }
+  const alerts: Alert[] = [];
+  if (cluster.leader === null) {
+    alerts.push({
+      severity: "danger",
+      title: "No leader: writes are unavailable",
+      next: "An election normally takes a few seconds. If this persists, check the member logs.",
+      link: MEMBERS,
+    });
+  }
+  if (away.length > 0) {
+    alerts.push({
+      severity: quorum.spare === 0 ? "danger" : "warning",
+      title: are,
+      next:
+        quorum.spare === 0
+          ? `One more failure stops all writes. ${start}`
+          : `The cluster can tolerate ${counted(quorum.spare, "more failure")}. ${start}`,
+      link: MEMBERS,
+    });
+  }
+  return alerts;
+}
+
+function ofLag(cluster: ClusterStatus): Alert[] {
+  const alerts: Alert[] = (cluster.all?.nodes ?? [])
+    .filter(({ name }) => name !== cluster.node)
+    .filter(({ lag }) => (lag ?? 0) > LAG_MAX)
+    .map(({ name, lag = 0 }) => ({
+      severity: "warning",
+      title: `${name} lags by ${whole(lag)} entries`,
+      next: `Check disk latency and load on ${name}. It catches up automatically.`,
+      link: MEMBERS,
+    }));
+  const behind = cluster.commitPosition - cluster.appliedPosition;
+  if (behind > LAG_MAX || (!cluster.ready && cluster.leader !== null)) {
+    alerts.push({
+      severity: "warning",
+      title: `${cluster.node} (this node) is behind`,
+      next: "The dashboard may show stale data. Wait for the node to catch up, or use another one.",
+      link: MEMBERS,
+    });
+  }
+  return alerts;
+}
+
+function ofSpace(cluster: ClusterStatus): Alert[] {
+  const alerts: Alert[] = [];
+  const used = cluster.dataBytes / cluster.dataBudgetBytes;
+  if (used > BUDGET_HIGH) {
+    alerts.push({
+      severity: used > BUDGET_FULL ? "danger" : "warning",
+      title: `${Math.floor(used * 100)}% of the data budget is used`,
+      next: "New data is rejected at 100%. Delete unused data or raise the budget.",
+      link: { name: "Data budget", to: "/cluster" },
+    });
+  }
+  return alerts;
+}
+
+function ofDisk({ name, diskBytes, diskFreeBytes }: Disk): Alert[] {
+  if (diskBytes === undefined || diskFreeBytes === undefined) return [];
+  const stopped = diskFreeBytes < DISK_STOPPED_BYTES;
+  if (!stopped && diskFreeBytes >= diskBytes * DISK_LOW) return [];
+  return [
+    {
+      severity: stopped ? "danger" : "warning",
+      title: `Low disk space on ${name}: ${bytes(diskFreeBytes)} free`,
+      next: "Below 256 MiB a node cannot lead or accept writes. Free up disk space.",
+      link: MEMBERS,
+    },
+  ];
+}
+
+function ofZone(zone: Schemas["Zone"]): Alert {
+  return {
+    severity: "danger",
+    title: `Zone ${zone.zone} stopped sending heartbeats`,
+    next: `Discovery still returns ${counted(zone.kept, "instance")} from it. Check for a zone outage or network partition.`,
+  };
+}
+
+function ofServices(services: readonly FailingService[]): Alert[] {
+  const guarded = services.filter((service) => service.protected);
+  const others = services.filter((service) => !service.protected);
+  const drained = others.filter(isDrained);
+  const down = others.filter((service) => service.passing === 0 && !isDrained(service));
+  const degraded = others.filter(({ passing }) => passing > 0);
+  return [
+    ...perService(
+      guarded,
+      "danger",
+      "protection active",
+      "Many instances stopped sending heartbeats at once. Check for an outage or network partition.",
+    ),
+    ...perService(
+      down,
+      "danger",
+      "no healthy instances",
+      "The service is unavailable. Check its health checks and heartbeats.",
+    ),
+    ...perService(
+      degraded,
+      "warning",
+      "some instances unhealthy",
+      "Traffic goes to the remaining instances.",
+      ({ instances, passing, kept = 0, drained = 0 }) =>
+        `${whole(instances - passing + kept - drained)} of ${counted(instances, "instance")} unhealthy`,
+    ),
+    ...perService(
+      drained,
+      "info",
+      "all instances drained",
+      "The service is unavailable until an instance is back in service.",
+    ),
+  ];
+}
+
+/** Whether somebody has taken all instances out of traffic, or their hosts. */
+export function isDrained({ drained, instances }: FailingService): boolean {
+  return drained !== undefined && drained === instances;
+}
+
+function perService(
+  services: readonly FailingService[],
+  severity: Alert["severity"],
+  summary: string,
+  next: string,
+  detail: (service: FailingService) => string = () => summary,
+): Alert[] {
+  if (services.length > LISTED_MAX) {
+    const title = `${whole(services.length)} services: ${summary}`;
+    return [{ severity, title, next: "See the unhealthy services below." }];
+  }
+  return services.map((service) => ({
+    severity,
+    title: `${service.namespace}/${service.name}: ${detail(service)}`,
+    next,
+    link: linkTo(service),
+  }));
+}
+
+function linkTo({ namespace, name }: FailingService) {
+  return {
+    name,
+    to: serviceAddress(namespace, name),
+  };
+}
+
+function isHalted({ rollout }: StillRollout): boolean {
+  return rollout.state === "halted";
+}
+
+/** By somebody who wanted it, or because it was not allowed to go on when it should have. */
+function ofPaused({ namespace, rollout: { name, why } }: StillRollout): Alert {
+  return {
+    severity: "info",
+    title: `${namespace}/${name}: rollout paused`,
+    next: because("Resume or abort it.", why),
+    link: { name, to: rolloutAddress(namespace, name) },
+  };
+}
+
+function ofHalted({ namespace, rollout: { name, why } }: StillRollout): Alert {
+  return {
+    severity: "warning",
+    title: `${namespace}/${name}: rollout halted`,
+    next: because("Clients are back on the current release. Retry or abort the rollout.", why),
+    link: { name, to: rolloutAddress(namespace, name) },
+  };
+}
+
+function ofRequest({ namespace, request: { number, missed } }: MissedRequest): Alert {
+  return {
+    severity: "warning",
+    title: `Change request ${number} in ${namespace} missed its schedule`,
+    next: because("Reschedule or withdraw it.", missed),
+    link: { name: `Request ${number}`, to: requestAddress(namespace, number) },
+  };
+}
+
+function because(next: string, why: string | undefined): string {
+  return why === undefined ? next : `${next} Reason: ${why}`;
+}
+
+/** The first ones; the others are counted, and come up as these are settled. */
+function few(alerts: readonly Alert[], noun: string): readonly Alert[] {
+  const [first] = alerts;
+  const others = alerts.length - LISTED_MAX;
+  if (first === undefined || others <= 0) return alerts;
+  const title = counted(others, noun);
+  const next = "Resolve the alerts above to see the rest.";
+  return [...alerts.slice(0, LISTED_MAX), { severity: first.severity, title, next }];
+}
+
+function ofHost({ address, reason }: Schemas["Host"]): Alert {
+  return {
+    severity: "info",
+    title: `${address} is in maintenance${reason === "" ? "" : `: ${reason}`}`,
+    next: "Instances on this host receive no traffic until the maintenance ends.",
+  };
+}

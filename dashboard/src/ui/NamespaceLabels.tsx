@@ -1,0 +1,30 @@
+import { Label } from "@patternfly/react-core";
+import type { Namespace } from "../api/namespaces";
+import { counted } from "./numbers";
+import { useNow } from "./time";
+
+/** Marks a namespace that is frozen now, or whose changes require review. */
+export function NamespaceLabels({ namespace: { freezes, approvals } }: { namespace: Namespace }) {
+  const now = useNow();
+  const freeze = freezes.find(
+    ({ from, until }) => Date.parse(from) <= now && now < Date.parse(until),
+  );
+  return (
+    <>
+      {freeze && (
+        <Label
+          isCompact
+          color="blue"
+          title={`Until ${new Date(freeze.until).toLocaleString()}. ${freeze.reason}`}
+        >
+          Frozen
+        </Label>
+      )}{" "}
+      {approvals > 0 && (
+        <Label isCompact color="purple" title={`Changes need ${counted(approvals, "approval")}`}>
+          Review required
+        </Label>
+      )}
+    </>
+  );
+}
