@@ -42,6 +42,7 @@
     <java-diff-utils.version>4.16</java-diff-utils.version>
     <bucket4j.version>8.21.0</bucket4j.version>
     <jspecify.version>1.0.0</jspecify.version>
+    <spring-boot.version>3.5.16</spring-boot.version>
     <archunit.version>1.4.1</archunit.version>
     <!-- The version that the BOM names is not to be had everywhere. -->
     <certmanager-model.version>7.5.2</certmanager-model.version>
@@ -262,6 +263,24 @@
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-services</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- The loaders that effective configuration is compared with. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.springframework</groupId>
+          <artifactId>spring-jcl</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.smallrye.config</groupId>
+      <artifactId>smallrye-config-source-yaml</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- The real thing: its client talks to Muster, its server is what Muster is compared with. -->

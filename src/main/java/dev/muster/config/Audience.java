@@ -66,6 +66,11 @@ public record Audience(
   public record Asker(@Nullable String client, String address, Map<String, String> labels) {
     /** Nothing is known of. */
     public static final Asker ANYBODY = new Asker(null, "", Map.of());
+
+    /** Returns whether it sends a name or labels, unlike an operator's browser or script. */
+    public boolean isIdentified() {
+      return client != null || !labels.isEmpty();
+    }
   }
 
   /**

@@ -32,7 +32,7 @@ import org.pcollections.TreePMap;
 public class Namespaces {
   public static final Path ALL = Path.of("/muster/namespaces");
   public static final String NAME_RULE =
-      "1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit";
+      "1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit";
   public static final int DESCRIPTION_BYTES_MAX = 1_024;
 
   /** More instances than this no namespace may have, whatever is asked for. */
@@ -48,6 +48,7 @@ public class Namespaces {
   private static final Path COORDINATION = Path.of("/muster/coordination");
   private static final String DESCRIPTION = "description";
   private static final String INSTANCES_MAX = "instances-max";
+  private static final String APP_NAMED_LAYERS = "app-named-layers";
 
   private final Ledger ledger;
 
@@ -113,6 +114,21 @@ public class Namespaces {
     return max == null ? INSTANCES_MAX_DEFAULT : Long.parseLong(max);
   }
 
+  /**
+   * Returns whether items named after an application, or after a profile that the client did not
+   * request, are layers. Namespaces that predate the setting have it off, so that an upgrade adds
+   * no layers.
+   */
+  public static boolean hasAppNamedLayers(Node namespace) {
+    return namespace.attributes().containsKey(APP_NAMED_LAYERS);
+  }
+
+  /** Returns a namespace's attributes with {@link #hasAppNamedLayers} set. */
+  public static PSortedMap<String, String> withAppNamedLayers(
+      PSortedMap<String, String> attributes, boolean enabled) {
+    return enabled ? attributes.plus(APP_NAMED_LAYERS, "true") : attributes.minus(APP_NAMED_LAYERS);
+  }
+
   /** Some of a listing, in the order of names. */
   public record Page(List<Map.Entry<String, Node>> namespaces, boolean more) {}
 
@@ -150,13 +166,14 @@ public class Namespaces {
       Retention.Wish history,
       @Nullable Long instancesMax,
       Quota.Wish quota,
-      ChangeRule.Wish rule) {
+      ChangeRule.Wish rule,
+      @Nullable Boolean appNamedLayers) {
     public Wish(
         @Nullable String description,
         Retention.Wish history,
         @Nullable Long instancesMax,
         Quota.Wish quota) {
-      this(description, history, instancesMax, quota, ChangeRule.Wish.NONE);
+      this(description, history, instancesMax, quota, ChangeRule.Wish.NONE, null);
     }
 
     public Wish {
@@ -183,7 +200,9 @@ public class Namespaces {
       String max = instancesMax == null ? before.get(INSTANCES_MAX) : instancesMax.toString();
       PSortedMap<String, String> bounded =
           max == null ? described : described.plus(INSTANCES_MAX, max);
-      return rule.in(history.in(quota.in(bounded, before), before), before);
+      return withAppNamedLayers(
+          rule.in(history.in(quota.in(bounded, before), before), before),
+          appNamedLayers == null ? before.containsKey(APP_NAMED_LAYERS) : appNamedLayers);
     }
   }
 
@@ -203,7 +222,8 @@ public class Namespaces {
     Path path = path(name);
     Node present = state.tree().find(path);
     PSortedMap<String, String> attributes =
-        wish.in(present == null ? TreePMap.empty() : present.attributes());
+        wish.in(
+            present == null ? withAppNamedLayers(TreePMap.empty(), true) : present.attributes());
     Writes.@Nullable Decision refused =
         Preconditions.check(precondition, "the namespace '" + name + "'", present);
     if (refused != null) {
@@ -214,11 +234,8 @@ public class Namespaces {
       if (remains != null) {
         return Writes.refuse(
             Outcome.Reason.NAMESPACE_NOT_GONE,
-            "a namespace '"
-                + name
-                + "' was deleted, and "
-                + remains.subtreeNodes()
-                + " nodes of its histories are still to be removed: try again in a few seconds",
+            "The history of the deleted namespace '%s' is still being removed (%d nodes left). Retry in a few seconds."
+                .formatted(name, remains.subtreeNodes()),
             remains.subtreeNodes());
       }
       List<Guard> guards = new ArrayList<>();
@@ -237,8 +254,7 @@ public class Namespaces {
           return Writes.refuse(
               Outcome.Reason.NAMESPACE_NOT_GONE,
               branch
-                  + " belongs to a client of ZooKeeper, such as Kafka or Dubbo: choose another"
-                  + " name, or delete that node first",
+                  + " belongs to a ZooKeeper client, such as Kafka or Dubbo. Choose another name, or delete that node first.",
               foreign.subtreeNodes());
         }
       }
@@ -303,13 +319,8 @@ public class Namespaces {
       if (!force && !node.children().isEmpty()) {
         return Writes.refuse(
             Outcome.Reason.NAMESPACE_NOT_EMPTY,
-            "the namespace '"
-                + name
-                + "' is not empty: "
-                + branch
-                + " holds "
-                + (node.subtreeNodes() - 1)
-                + " nodes; delete them first, or use ?force=true to delete them with it",
+            "Namespace '%s' is not empty: %s has %d nodes. Delete them first, or use ?force=true."
+                .formatted(name, branch, node.subtreeNodes() - 1),
             node.subtreeNodes() - 1);
       }
       changes.add(force ? new Change.DeleteSubtree(branch) : new Change.Delete(branch));
@@ -318,22 +329,16 @@ public class Namespaces {
     if (!force && restorable > 0) {
       return Writes.refuse(
           Outcome.Reason.NAMESPACE_NOT_EMPTY,
-          "the namespace '"
-              + name
-              + "' keeps the histories of deleted items, which could still be restored; use"
-              + " ?force=true to delete them with it",
+          "Namespace '%s' has deleted items that can still be restored. Use ?force=true to delete their history too."
+              .formatted(name),
           restorable);
     }
     long coordinated = placesInUse(state.tree().find(coordination(name)));
     if (!force && coordinated > 0) {
       return Writes.refuse(
           Outcome.Reason.NAMESPACE_NOT_EMPTY,
-          "the namespace '"
-              + name
-              + "' has "
-              + coordinated
-              + " locks, elections, counters or the like that are in use or set; use ?force=true to"
-              + " delete them with it",
+          "Namespace '%s' has %d locks, elections, counters or other coordination objects in use. Use ?force=true to delete them too."
+              .formatted(name, coordinated),
           coordinated);
     }
     List<Guard> guards = new ArrayList<>();
@@ -414,6 +419,7 @@ public class Namespaces {
 
   static Outcome.Refused none(String name) {
     return new Outcome.Refused(
-        Outcome.Reason.UNKNOWN_NAMESPACE, "there is no namespace '" + name + "'; create it first");
+        Outcome.Reason.UNKNOWN_NAMESPACE,
+        "Namespace '" + name + "' does not exist. Create it first.");
   }
 }

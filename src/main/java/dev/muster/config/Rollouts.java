@@ -85,6 +85,18 @@ public class Rollouts {
     return of(namespace).child(Segments.of(item));
   }
 
+  /** Returns the last revision that changed a rollout of the namespace; 0 if it never had one. */
+  public static long lastChanged(State state, String namespace) {
+    Node all = state.tree().find(of(namespace));
+    return all == null ? 0 : all.stat().subtreeRevision();
+  }
+
+  /** Returns the item that a rollout's path is about; empty for a path above the rollouts. */
+  public static String item(Path rollout) {
+    int depth = ALL.depth() + 1;
+    return rollout.depth() > depth ? Segments.name(rollout.segment(depth)) : "";
+  }
+
   /** Whether a path is that of a rollout, or of several. */
   public static boolean isAt(Path path) {
     return path.isAtOrUnder(ALL);
@@ -357,7 +369,7 @@ public class Rollouts {
 
   static Outcome.Refused none(String item) {
     return new Outcome.Refused(
-        Outcome.Reason.UNKNOWN_ROLLOUT, "no rollout of '" + item + "' is under way");
+        Outcome.Reason.UNKNOWN_ROLLOUT, "Item '" + item + "' has no rollout in progress.");
   }
 
   /** Why nothing else is published of an item; absent if it can be, and ends a halted rollout. */
@@ -369,7 +381,7 @@ public class Rollouts {
         ? null
         : new Outcome.Refused(
             Outcome.Reason.ROLLOUT_UNDER_WAY,
-            "a rollout of '" + item + "' is under way: promote it or drop it first");
+            "A rollout of '" + item + "' is in progress. Promote or abort it first.");
   }
 
   /** Why an item cannot be published or deleted now, for people; absent if it can be. */

@@ -14,7 +14,7 @@ public final class FormatException extends RuntimeException {
     this.problems = List.copyOf(problems);
   }
 
-  FormatException(Problem problem) {
+  public FormatException(Problem problem) {
     this(List.of(problem));
   }
 

@@ -53,8 +53,7 @@ record Nested(Value root, List<Violation> conflicts) {
     }
     if (own != null) {
       conflicts.add(
-          new Violation(
-              pointer, branch.name.line(), "This key has a value, and there are keys below it."));
+          new Violation(pointer, branch.name.line(), "This key has both a value and nested keys."));
     }
     long indexes = branch.below.keySet().stream().filter(PropertyKey::isIndex).count();
     if (indexes == 0) {
@@ -74,8 +73,8 @@ record Nested(Value root, List<Violation> conflicts) {
                 pointer,
                 branch.name.line(),
                 indexes < branch.below.size()
-                    ? "This key has elements and names below it."
-                    : "The element [" + i + "] misses, but there are later ones."));
+                    ? "This key has both list elements and named keys."
+                    : "The element [" + i + "] is missing, but later elements exist."));
         break;
       }
       items.add(build(child, pointer + "/" + i, conflicts));

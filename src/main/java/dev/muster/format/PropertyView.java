@@ -7,6 +7,7 @@ import dev.muster.format.Value.Sequence;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Any structured content as a flat map, by the rules that people know from Spring Boot's YAML:
@@ -19,8 +20,9 @@ import java.util.Map;
  *   <li>names are taken as they are, dots included: {@code server.port: 1} is {@code server.port}
  *       too; where two spellings make one key, the later in the text wins;
  *   <li>null and what is empty have the value {@code ""}, told apart by their {@link Kind};
- *   <li>scalars are text: strings without quotes, integers in decimal, {@code true} and {@code
- *       false}, other numbers as they are written (TOML and HOCON: as Java writes them);
+ *   <li>scalars are text: strings without quotes, integers in decimal (YAML: as written if they
+ *       have leading zeros), {@code true} and {@code false}, other numbers as they are written
+ *       (TOML and HOCON: as Java writes them);
  *   <li>a whole that is one scalar has the key {@code ""}; a whole that is null or empty has no
  *       property;
  *   <li>XML: the root element is the first name, attributes are {@code @name}, text beside
@@ -32,10 +34,18 @@ import java.util.Map;
  * members those where they are written.
  */
 public final class PropertyView {
+  private static final Pattern LEADING_ZERO = Pattern.compile("[-+]?0\\d+");
+  private static final Pattern QUARKUS = Pattern.compile("(%[^.]+\\.)?quarkus\\.");
+
   private final Map<String, Property> properties = new LinkedHashMap<>();
+  private final Document document;
+  private final boolean followsQuarkus;
   private long keyChars;
 
-  private PropertyView() {}
+  private PropertyView(Document document, boolean followsQuarkus) {
+    this.document = document;
+    this.followsQuarkus = followsQuarkus;
+  }
 
   /**
    * The properties in the order of the text.
@@ -43,12 +53,25 @@ public final class PropertyView {
    * @throws FormatException if the keys together are longer than {@link FormatLimits#KEY_CHARS_MAX}
    */
   public static Map<String, Property> of(Document document) {
-    PropertyView view = new PropertyView();
+    return new PropertyView(document, false).flatten();
+  }
+
+  /**
+   * Returns the same properties as {@link #of}, by the keys that an application looks up. These
+   * differ in YAML only: {@code ~} stands for its parent key, a name keeps its leading zeros, and a
+   * quoted name with dots keeps its quotes below {@code quarkus.*}, as in {@code
+   * quarkus.log.category."io.vertx".level}.
+   */
+  public static Map<String, Property> byEffectiveKey(Document document) {
+    return new PropertyView(document, document.format() == Format.YAML).flatten();
+  }
+
+  private Map<String, Property> flatten() {
     Value root = document.root();
     if (!isNothing(root)) {
-      view.add("", root, root.span());
+      add("", "", root, root.span());
     }
-    return Collections.unmodifiableMap(view.properties);
+    return Collections.unmodifiableMap(properties);
   }
 
   private static boolean isNothing(Value root) {
@@ -61,29 +84,69 @@ public final class PropertyView {
     return ((Scalar) root).type() == Value.ScalarType.NULL;
   }
 
-  private void add(String key, Value value, Span place) {
+  private void add(String key, String effective, Value value, Span place) {
     if (value instanceof Mapping mapping && !mapping.members().isEmpty()) {
       mapping
           .members()
           .forEach(
-              (name, member) -> add(PropertyKey.join(key, name), member.value(), member.name()));
+              (name, member) ->
+                  add(
+                      PropertyKey.join(key, name),
+                      join(effective, name, member.name()),
+                      member.value(),
+                      member.name()));
     } else if (value instanceof Sequence sequence && !sequence.items().isEmpty()) {
       for (int i = 0; i < sequence.items().size(); i++) {
         Value item = sequence.items().get(i);
-        add(key + "[" + i + "]", item, item.span());
+        add(key + "[" + i + "]", effective + "[" + i + "]", item, item.span());
       }
     } else {
-      put(key, value, place);
+      put(key, effective.equals(key) ? key : effective, keepingZeros(value), place);
     }
   }
 
-  private void put(String key, Value value, Span place) {
+  private String join(String parent, String name, Span place) {
+    if (!followsQuarkus) {
+      return PropertyKey.join(parent, name);
+    }
+    if (name.isEmpty()) {
+      return parent;
+    }
+    String written = written(place);
+    boolean isQuoted = written.equals('"' + name + '"') || written.equals("'" + name + "'");
+    if (isQuoted
+        && name.contains(".")
+        && !name.contains("\"")
+        && QUARKUS.matcher(parent).lookingAt()) {
+      return parent + ".\"" + name + '"';
+    }
+    return PropertyKey.join(parent, LEADING_ZERO.matcher(written).matches() ? written : name);
+  }
+
+  private String written(Span span) {
+    return document.text().substring(span.start(), span.end());
+  }
+
+  /** A postcode or PIN would lose its zeros as a YAML integer. */
+  private Value keepingZeros(Value value) {
+    if (document.format() != Format.YAML || kind(value) != Kind.INTEGER) {
+      return value;
+    }
+    String written = written(value.span());
+    String digits = written.substring(written.lastIndexOf(' ') + 1); // after an anchor
+    return LEADING_ZERO.matcher(digits).matches()
+        ? new Scalar(Value.ScalarType.STRING, digits, value.span())
+        : value;
+  }
+
+  private void put(String key, String effective, Value value, Span place) {
     keyChars += key.length();
     if (keyChars > FormatLimits.KEY_CHARS_MAX) {
       throw new FormatException(Problem.at(place, "The keys of the properties are too long."));
     }
-    properties.remove(key); // the later spelling wins, and its place in the order
-    properties.put(key, new Property(key, text(value), kind(value), place.line(), place.column()));
+    properties.remove(effective); // the later spelling wins, and its place in the order
+    properties.put(
+        effective, new Property(key, text(value), kind(value), place.line(), place.column()));
   }
 
   private static String text(Value value) {

@@ -51,11 +51,8 @@ final class YamlScalars {
       throw new FormatException(
           Problem.at(
               place,
-              "The tag says "
-                  + asked
-                  + ", but '"
-                  + Strings.shorten(event.getValue())
-                  + "' is none."));
+              "The value '%s' does not match its tag, %s."
+                  .formatted(Strings.shorten(event.getValue()), asked)));
     }
     return asked;
   }

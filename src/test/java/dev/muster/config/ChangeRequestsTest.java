@@ -1,5 +1,6 @@
 package dev.muster.config;
 
+import static io.restassured.RestAssured.given;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -64,7 +65,7 @@ class ChangeRequestsTest {
         namespaces
             .put(
                 "n",
-                new Namespaces.Wish("", Retention.Wish.NONE, null, Quota.Wish.NONE, rule),
+                new Namespaces.Wish("", Retention.Wish.NONE, null, Quota.Wish.NONE, rule, null),
                 NONE)
             .join();
     assertInstanceOf(Outcome.Written.class, done);

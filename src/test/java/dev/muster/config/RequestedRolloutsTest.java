@@ -61,7 +61,10 @@ class RequestedRolloutsTest {
   private void demand(int approvals) {
     ChangeRule.Wish rule = new ChangeRule.Wish(approvals, List.of());
     new Namespaces(ledger)
-        .put("n", new Namespaces.Wish("", Retention.Wish.NONE, null, Quota.Wish.NONE, rule), NONE)
+        .put(
+            "n",
+            new Namespaces.Wish("", Retention.Wish.NONE, null, Quota.Wish.NONE, rule, null),
+            NONE)
         .join();
   }
 

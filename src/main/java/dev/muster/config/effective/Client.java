@@ -7,16 +7,27 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Whose configuration is asked for.
+ * Selects an effective configuration.
  *
- * @param app the folder of the application's own items; it need not exist
- * @param profiles in the order asked for: a later one overrides an earlier one
- * @param labels what the client says of itself, by name
+ * @param app the application's name; it need not have items of its own
+ * @param profiles the requested profiles; a later one overrides an earlier one
+ * @param labels the client's labels, which select variants
+ * @param items additional layers below the application's; a name that ends in {@code ?} is optional
+ * @param extensions the file extensions of the application's layers, lowest first
  */
 public record Client(
-    String namespace, String app, List<String> profiles, SortedMap<String, String> labels) {
+    String namespace,
+    String app,
+    List<String> profiles,
+    SortedMap<String, String> labels,
+    List<String> items,
+    List<String> extensions) {
+  /** The extensions a layer may have, in their default order. */
+  public static final List<String> EXTENSIONS =
+      List.of("conf", "json", "toml", "yaml", "yml", "properties");
+
   public static final String PROFILE_RULE =
-      "1 to 128 letters, digits, '.', '_', '-' and '@' of ASCII, the first a letter or digit";
+      "1 to 128 ASCII letters, digits, '.', '_', '-' or '@', starting with a letter or digit";
 
   private static final Pattern PROFILE =
       Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0," + (EffectiveLimits.NAME_CHARS_MAX - 1) + "}");
@@ -24,14 +35,21 @@ public record Client(
   public Client {
     profiles = List.copyOf(profiles);
     labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
+    items = List.copyOf(items);
+    extensions = List.copyOf(extensions);
   }
 
-  /** One without labels. */
+  /** Returns a client with the default layers and no labels. */
   static Client of(String namespace, String app, List<String> profiles) {
-    return new Client(namespace, app, profiles, Collections.emptySortedMap());
+    return new Client(
+        namespace, app, profiles, Collections.emptySortedMap(), List.of(), EXTENSIONS);
   }
 
-  /** Whether a text may name a profile; see {@link #PROFILE_RULE}. */
+  Client withLabels(SortedMap<String, String> other) {
+    return new Client(namespace, app, profiles, other, items, extensions);
+  }
+
+  /** Returns whether the name follows {@link #PROFILE_RULE}. */
   public static boolean isProfile(String name) {
     return PROFILE.matcher(name).matches();
   }

@@ -4,7 +4,6 @@ import dev.muster.config.Content;
 import dev.muster.config.secret.Secrets;
 import dev.muster.core.State;
 import jakarta.inject.Singleton;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,23 +29,19 @@ public class EffectiveConfigs {
     return layers(state, client, secret -> false);
   }
 
-  /**
-   * As {@link #layers(State, Client)}, with secrets.
-   *
-   * @param revealed tells by its name whether a secret item may be known to who asks
-   */
-  public Layers layers(State state, Client client, Predicate<String> revealed) {
-    return LayerSearch.find(state, client, revealed, opening(state, client, parsed::get));
+  /** As {@link #layers(State, Client)}, with the secrets and canaries of a caller. */
+  public Layers layers(State state, Client client, Viewer viewer) {
+    return LayerSearch.find(
+        state, client, viewer, decrypting(state, client.namespace(), parsed::get));
   }
 
   /** What is secret is parsed each time: nothing of it is kept. */
-  private ParsedItems.Reader opening(State state, Client client, ParsedItems.Reader plain) {
+  private ParsedItems.Reader decrypting(State state, String namespace, ParsedItems.Reader plain) {
     return (item, node) -> {
       Content content = Content.of(node);
       return content.isSealed()
           ? ParsedItem.of(
-              content.format(item),
-              secrets.open(state, client.namespace(), item, content.data()).array())
+              item, content.with(secrets.open(state, namespace, item, content.data()), false))
           : plain.read(item, node);
     };
   }
@@ -55,17 +50,18 @@ public class EffectiveConfigs {
    * As {@link #layers}, but absent if finding them may take long, since some of them have not been
    * read since they were changed.
    */
-  public @Nullable Layers layersAtOnce(State state, Client client, Predicate<String> revealed) {
+  public @Nullable Layers layersAtOnce(State state, Client client, Viewer viewer) {
     try {
-      return LayerSearch.find(state, client, revealed, parsed.atOnce());
+      return LayerSearch.find(state, client, viewer, parsed.atOnce());
     } catch (ParsedItems.TooLongException unparsed) {
       return null;
     }
   }
 
   /** As {@link #layers}, of a state that nobody will ask for again: nothing of it is kept. */
-  public Layers layersOnce(State state, Client client, Predicate<String> revealed) {
-    return LayerSearch.find(state, client, revealed, opening(state, client, parsed::once));
+  public Layers layersOnce(State state, Client client, Viewer viewer) {
+    return LayerSearch.find(
+        state, client, viewer, decrypting(state, client.namespace(), parsed::once));
   }
 
   /** Whether merging these takes long. */
@@ -81,6 +77,16 @@ public class EffectiveConfigs {
    */
   public static Effective merge(Layers layers, boolean resolve) {
     return Effective.of(layers, resolve);
+  }
+
+  /** Lists the applications of a namespace. Parses its layers, so call it on a worker. */
+  public Applications applications(State state, String namespace) {
+    return Applications.find(state, namespace, "", parsed::get);
+  }
+
+  /** Returns a check of the namespace's configurations; run it on a worker. */
+  public PublishCheck check(State state, String namespace, Viewer viewer) {
+    return new PublishCheck(state, namespace, viewer, decrypting(state, namespace, parsed::get));
   }
 
   /** What looks for a key in all items of a namespace, once; that takes long. */

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** There is no effective configuration, since what it would be made of contradicts itself. */
 public final class EffectiveException extends RuntimeException {
@@ -34,15 +35,35 @@ public final class EffectiveException extends RuntimeException {
 
   static EffectiveException tooLarge(String what, long max) {
     return new EffectiveException(
-            Reason.TOO_LARGE,
-            "the configuration has %s; at most %,d are taken".formatted(what, max))
+            Reason.TOO_LARGE, "The configuration exceeds the limit of %,d %s.".formatted(max, what))
         .with("max", max);
+  }
+
+  static void checkLimit(String what, long value, long max) {
+    if (value > max) {
+      throw tooLarge(what, max);
+    }
+  }
+
+  /** A required item is missing. The source is null if the request itself names the item. */
+  static EffectiveException missing(String item, @Nullable Place source) {
+    EffectiveException missing =
+        new EffectiveException(
+                Reason.UNKNOWN_INCLUDE,
+                "%s includes '%s', which does not exist. Create it, or write '%s?' to make it optional."
+                    .formatted(
+                        source == null
+                            ? "The request"
+                            : source.item + ", line " + source.line + ",",
+                        item,
+                        item))
+            .with("include", item);
+    return source == null ? missing : missing.with("item", source.item).with("line", source.line);
   }
 
   static EffectiveException cycle(String what, List<String> cycle, List<Place> places) {
     return new EffectiveException(
-            Reason.REFERENCE_CYCLE,
-            "%s lead back to themselves: %s".formatted(what, String.join(" -> ", cycle)))
+            Reason.REFERENCE_CYCLE, "Circular %s: %s".formatted(what, String.join(" -> ", cycle)))
         .with("cycle", List.copyOf(cycle))
         .with("places", List.copyOf(places));
   }

@@ -5,6 +5,12 @@ public final class EffectiveLimits {
   public static final int PROFILES_MAX = 16;
   public static final int LABELS_MAX = 32;
 
+  /** Profiles after groups are expanded. */
+  public static final int ACTIVE_PROFILES_MAX = 64;
+
+  /** Warnings in the response to one write. */
+  public static final int WARNINGS_MAX = 10;
+
   /** Of the name of a profile or label, and of a label's value. */
   public static final int NAME_CHARS_MAX = 128;
 

@@ -2,6 +2,7 @@ package dev.muster.config.effective;
 
 import dev.muster.config.ConfigPages;
 import dev.muster.config.Content;
+import dev.muster.config.Namespaces;
 import dev.muster.config.effective.Effective.Setting;
 import dev.muster.core.Node;
 import dev.muster.core.State;
@@ -15,9 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -100,7 +99,7 @@ public final class KeySearch {
           return;
         }
         ParsedItem says = parsed.once(item.name(), item.node());
-        properties += says.properties().size();
+        properties += says.extent().properties();
         if (properties > EffectiveLimits.KEYS_PROPERTIES_MAX) {
           truncated = true;
           return;
@@ -117,7 +116,9 @@ public final class KeySearch {
     SortedMap<String, List<String>> found = new TreeMap<>();
     forEachItem(
         item -> {
-          for (String key : item.says.properties().keySet()) {
+          Set<String> keys = new LinkedHashSet<>();
+          item.says.forEach((key, property) -> keys.add(key));
+          for (String key : keys) {
             if (key.startsWith(prefix) && key.compareTo(after) > 0) {
               List<String> names = found.computeIfAbsent(key, name -> new ArrayList<>());
               if (isRoomFor(names, item.name.length())) {
@@ -142,33 +143,25 @@ public final class KeySearch {
   public Uses uses(String key) {
     List<Place> places = new ArrayList<>();
     List<User> users = new ArrayList<>();
-    SortedMap<String, SortedSet<String>> profiles = new TreeMap<>();
     forEachItem(
-        item -> {
-          Property property = item.says.properties().get(key);
-          if (property != null && isRoomFor(places, length(property) + item.name.length())) {
-            places.add(
-                new Place(
-                    item.name,
-                    property.line(),
-                    property.value(),
-                    item.node.stat().modifiedRevision()));
-          }
-          for (Property other : item.says.properties().values()) {
-            if (keys(other).contains(key) && isRoomFor(users, length(other) + item.name.length())) {
-              users.add(new User(other.key(), item.name, other.line(), other.value()));
-            }
-          }
-          int slash = item.name.lastIndexOf('/');
-          String profile = profile(item.name.substring(slash + 1));
-          if (profile != null) {
-            profiles
-                .computeIfAbsent(
-                    slash < 0 ? "" : item.name.substring(0, slash), folder -> new TreeSet<>())
-                .add(profile);
-          }
-        });
-    List<Affected> affected = affected(profiles, key);
+        item ->
+            item.says.forEach(
+                (defined, property) -> {
+                  long chars = length(property) + item.name.length();
+                  if ((defined.equals(key) || property.key().equals(key))
+                      && isRoomFor(places, chars)) {
+                    places.add(
+                        new Place(
+                            item.name,
+                            property.line(),
+                            property.value(),
+                            item.node.stat().modifiedRevision()));
+                  }
+                  if (keys(property).contains(key) && isRoomFor(users, chars)) {
+                    users.add(new User(defined, item.name, property.line(), property.value()));
+                  }
+                }));
+    List<Affected> affected = affected(key);
     return new Uses(places, users, affected, truncated);
   }
 
@@ -185,28 +178,22 @@ public final class KeySearch {
     return (long) property.key().length() + property.value().length();
   }
 
-  /**
-   * Each application, asked for without a profile and with each that there are items for.
-   *
-   * @param profiles by folder; the root's are everybody's
-   */
-  private List<Affected> affected(SortedMap<String, SortedSet<String>> profiles, String key) {
-    SortedSet<String> everybodys = profiles.getOrDefault("", new TreeSet<>());
+  /** Computes each application without a profile and with each of its profiles. */
+  private List<Affected> affected(String key) {
     List<Affected> affected = new ArrayList<>();
+    Node settings = Namespaces.find(state, namespace);
+    boolean optedIn = settings != null && Namespaces.hasAppNamedLayers(settings);
     int computed = 0;
-    for (Map.Entry<String, SortedSet<String>> app : profiles.entrySet()) {
-      if (app.getKey().isEmpty()) {
+    for (Applications.Application app : configs.applications(state, namespace).all()) {
+      if (!optedIn && app.items().stream().noneMatch(item -> item.contains("/"))) {
         continue;
       }
-      SortedSet<String> all = new TreeSet<>(app.getValue());
-      all.addAll(everybodys);
-      all.add("");
-      for (String profile : all) {
+      for (Client client : app.clients(namespace).toList()) {
         if (++computed > EffectiveLimits.KEYS_CONFIGURATIONS_MAX || isExhausted()) {
           truncated = true;
           return affected;
         }
-        Affected one = affected(app.getKey(), profile.isEmpty() ? null : profile, key);
+        Affected one = affectedOrNull(client, key);
         if (one != null && isRoomFor(affected, length(one))) {
           affected.add(one);
         }
@@ -231,29 +218,9 @@ public final class KeySearch {
         : length + length(winner.property()) + winner.layer().item().length();
   }
 
-  /** Of {@code application-prod+eu.yaml} it is {@code prod}; none is {@code ""}. */
-  private static @Nullable String profile(String name) {
-    for (String extension : LayerSearch.EXTENSIONS) {
-      if (name.startsWith(LayerSearch.BASE) && name.endsWith(extension)) {
-        String middle =
-            name.substring(
-                LayerSearch.BASE.length(),
-                Math.max(LayerSearch.BASE.length(), name.length() - extension.length()));
-        int plus = middle.indexOf('+');
-        String profile = plus < 0 ? middle : middle.substring(0, plus);
-        if (profile.isEmpty()) {
-          return "";
-        }
-        return profile.startsWith("-") && Client.isProfile(profile.substring(1))
-            ? profile.substring(1)
-            : null;
-      }
-    }
-    return null;
-  }
-
-  private @Nullable Affected affected(String app, @Nullable String profile, String key) {
-    Client client = Client.of(namespace, app, profile == null ? List.of() : List.of(profile));
+  private @Nullable Affected affectedOrNull(Client client, String key) {
+    String app = client.app();
+    String profile = client.profiles().isEmpty() ? null : client.profiles().get(0);
     Effective effective;
     try {
       effective = merged(configs.layers(state, client));

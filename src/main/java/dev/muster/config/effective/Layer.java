@@ -4,11 +4,17 @@ import dev.muster.format.Property;
 import java.util.Map;
 
 /**
- * An item as a part of a configuration.
+ * An item, or one document or profile section of it, as part of a configuration.
  *
- * @param revision that modified the item last
- * @param why it applies: {@code defaults}, {@code profile prod} and the like
- * @param properties what it says, without what it includes
+ * @param revision of the item, or of the rollout's content
+ * @param why it applies, such as {@code defaults} or {@code profile prod}
+ * @param properties by effective key; each property keeps its key as written in the item
  */
 public record Layer(
-    String item, long revision, String contentType, String why, Map<String, Property> properties) {}
+    String item,
+    long revision,
+    String contentType,
+    String why,
+    boolean isSecret,
+    boolean isCanary,
+    Map<String, Property> properties) {}

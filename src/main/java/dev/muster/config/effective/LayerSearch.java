@@ -1,121 +1,138 @@
 package dev.muster.config.effective;
 
+import static dev.muster.config.effective.EffectiveException.checkLimit;
+
 import dev.muster.config.Configs;
 import dev.muster.config.Content;
 import dev.muster.config.Namespaces;
+import dev.muster.config.Rollout;
+import dev.muster.config.Rollouts;
 import dev.muster.config.effective.EffectiveException.Place;
 import dev.muster.config.effective.EffectiveException.Reason;
-import dev.muster.config.effective.ParsedItem.Include;
+import dev.muster.config.effective.Layers.Ignored;
 import dev.muster.core.Node;
 import dev.muster.core.State;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the layers of a client's configuration in one state. */
 final class LayerSearch {
-  static final String BASE = "application";
-
-  /** Of items of one base name, a later one overrides an earlier one. */
-  static final List<String> EXTENSIONS =
-      List.of(".conf", ".json", ".toml", ".yaml", ".yml", ".properties");
-
-  private final Node root;
+  private final State state;
   private final Client client;
-  private final Predicate<String> revealed;
+  private final Viewer viewer;
   private final ParsedItems.Reader reader;
+  private final List<String> profiles;
   private final List<Layer> layers = new ArrayList<>();
-  private final List<Layers.Ignored> ignored = new ArrayList<>();
+  private final Set<Ignored> ignored = new LinkedHashSet<>();
 
-  /** The items that are being included, from the outermost on. */
-  private final List<String> path = new ArrayList<>();
+  /** The includes being followed, outermost first. */
+  private final List<Place> including = new ArrayList<>();
 
-  private final List<Place> places = new ArrayList<>();
   private long revision;
+  private int itemsRead;
   private Extent extent = Extent.NONE;
 
   private LayerSearch(
-      Node root, Client client, Predicate<String> revealed, ParsedItems.Reader reader) {
-    this.root = root;
+      State state, Client client, Viewer viewer, ParsedItems.Reader reader, List<String> profiles) {
+    this.state = state;
     this.client = client;
-    this.revealed = revealed;
+    this.viewer = viewer;
     this.reader = reader;
+    this.profiles = profiles;
   }
 
   /**
-   * The layers.
+   * Returns the layers. A first pass without profiles finds the keys that activate them.
    *
-   * @param revealed tells by its name whether a secret item may be known; else it is ignored
-   * @throws EffectiveException if there are none
+   * @throws EffectiveException if a layer is unreadable, missing, circular or too large
    */
-  static Layers find(
-      State state, Client client, Predicate<String> revealed, ParsedItems.Reader reader) {
-    Node root = state.tree().find(Namespaces.configs(client.namespace()));
-    if (root == null) {
-      return new Layers(List.of(), List.of(), 0, Extent.NONE);
-    }
-    LayerSearch search = new LayerSearch(root, client, revealed, reader);
-    search.run();
-    return new Layers(
-        List.copyOf(search.layers), List.copyOf(search.ignored), search.revision, search.extent);
+  static Layers find(State state, Client client, Viewer viewer, ParsedItems.Reader reader) {
+    Map<String, ParsedItem> parsed = new HashMap<>();
+    ParsedItems.Reader once =
+        (item, node) -> parsed.computeIfAbsent(item, first -> reader.read(item, node));
+    Layers base = new LayerSearch(state, client, viewer, once, List.of()).run();
+    return new LayerSearch(
+            state, client, viewer, once, ActiveProfiles.of(client.profiles(), base.layers()))
+        .run();
   }
 
-  private void run() {
-    Node folder = lookUp(client.app());
-    // A folder's children revision tells of items that came or went, the layers' own of the rest.
-    see(root.stat().childrenRevision());
-    folder(root, "", BASE, "defaults");
-    folder(folder, client.app() + "/", BASE, "application");
-    for (String profile : client.profiles()) {
-      folder(root, "", BASE + "-" + profile, "profile " + profile);
-      folder(folder, client.app() + "/", BASE + "-" + profile, "profile " + profile);
+  private Layers run() {
+    Node namespace = Namespaces.find(state, client.namespace());
+    dependOn(namespace == null ? 0 : namespace.stat().modifiedRevision());
+    boolean optedIn = namespace != null && Namespaces.hasAppNamedLayers(namespace);
+    List<Include> requested = client.items().stream().map(item -> Include.parse(item, 0)).toList();
+    List<LayerName> names = LayerName.of(client.app());
+
+    requested.forEach(item -> include(item, "requested"));
+    for (LayerName name : names) {
+      addFiles(
+          name,
+          name.equals(names.get(0)) ? "defaults" : "application",
+          optedIn || name.base().equals(LayerName.DEFAULTS));
     }
+    for (String profile : profiles) {
+      String why = "profile " + profile;
+      boolean isExplicit = client.profiles().contains(profile);
+      if (isExplicit) {
+        requested.forEach(item -> include(item.forProfile(profile), why));
+      }
+      for (LayerName name : names) {
+        addFiles(
+            name.forProfile(profile),
+            why,
+            optedIn || (isExplicit && name.base().equals(LayerName.DEFAULTS)));
+      }
+    }
+    return new Layers(List.copyOf(layers), List.copyOf(ignored), profiles, revision, extent);
   }
 
-  private void folder(@Nullable Node folder, String prefix, String base, String why) {
+  /** Adds the items of one name in every format, then their variants. */
+  private void addFiles(LayerName name, String why, boolean isEnabled) {
+    Node folder = name.folder().isEmpty() ? root() : lookUp(name.folder());
     if (folder == null) {
       return;
     }
-    see(folder.stat().childrenRevision());
-    for (String extension : EXTENSIONS) {
-      Node node = folder.child(base + extension);
-      if (node != null) {
-        see(node.stat().modifiedRevision());
-        if (Configs.isItem(node)) {
-          add(prefix + base + extension, node, why);
-        }
+    dependOn(folder.stat().childrenRevision());
+    List<String> extensions = name.extensions(client.extensions());
+    for (String extension : extensions) {
+      String file = name.base() + "." + extension;
+      Node node = folder.child(file);
+      if (node != null && isItem(node)) {
+        addIf(isEnabled, name.resolve(file), node, why);
       }
     }
-    for (Variant variant : variants(folder, prefix, base)) {
+    for (Variant variant : variants(folder, name, extensions)) {
       String reason = variant.ignoredFor(client.labels());
       if (reason == null) {
-        add(variant.item(), variant.node(), variant.why());
+        addIf(isEnabled, variant.item(), variant.node(), variant.why());
       } else {
-        ignored.add(new Layers.Ignored(variant.item(), reason));
+        ignored.add(Ignored.because(variant.item(), reason));
       }
     }
   }
 
-  /** The more conditions one has, the later it comes; by name if they have as many. */
-  private List<Variant> variants(Node folder, String prefix, String base) {
-    String start = base + "+";
+  /** Returns the variants ordered by their number of conditions, then by name. */
+  private List<Variant> variants(Node folder, LayerName name, List<String> extensions) {
+    String start = name.base() + "+";
     List<Variant> variants = new ArrayList<>();
     for (Map.Entry<String, Node> child : folder.children().tailMap(start, true).entrySet()) {
-      String name = child.getKey();
-      if (!name.startsWith(start)) {
+      String file = child.getKey();
+      if (!file.startsWith(start)) {
         break;
       }
-      if (EXTENSIONS.stream()
-          .noneMatch(end -> name.endsWith(end) && name.length() > start.length() + end.length())) {
-        continue;
-      }
-      see(child.getValue().stat().modifiedRevision());
-      if (Configs.isItem(child.getValue())) {
-        variants.add(Variant.of(prefix + name, child.getValue()));
-        atMost("variants of one item", variants.size(), EffectiveLimits.VARIANTS_MAX);
+      int dot = file.lastIndexOf('.');
+      if (dot > start.length()
+          && extensions.contains(file.substring(dot + 1))
+          && isItem(child.getValue())) {
+        variants.add(Variant.of(name.resolve(file), child.getValue()));
+        checkLimit("variants of one item", variants.size(), EffectiveLimits.VARIANTS_MAX);
       }
     }
     variants.sort(
@@ -124,96 +141,121 @@ final class LayerSearch {
     return variants;
   }
 
-  private void add(String item, Node node, String why) {
-    if (Content.of(node).isSealed() && !revealed.test(item)) {
-      see(node.stat().modifiedRevision());
-      ignored.add(Layers.Ignored.withheld(item));
+  private void addIf(boolean isEnabled, String item, Node node, String why) {
+    if (isEnabled) {
+      viewer.checkRead(item);
+      add(item, node, why);
+    } else {
+      ignored.add(Ignored.untilOptIn(item));
+    }
+  }
+
+  private void add(String item, Node published, String why) {
+    Rollout rollout = Rollouts.find(state, client.namespace(), item);
+    Node node = rollout != null && viewer.receives(rollout) ? rollout.content() : published;
+    Content content = Content.of(node);
+    if (content.isSealed() && !viewer.mayReveal(item)) {
+      ignored.add(Ignored.secret(item));
       return;
     }
-    int before = path.indexOf(item);
-    path.add(item);
-    if (before >= 0) {
-      throw EffectiveException.cycle(
-          "inclusions", path.subList(before, path.size()), places.subList(before, places.size()));
-    }
-    atMost("inclusions within each other", path.size(), EffectiveLimits.INCLUDE_DEPTH_MAX);
-    see(node.stat().modifiedRevision());
-    ParsedItem says = parse(item, node);
-    for (Include include : says.includes()) {
-      places.add(new Place(item, include.line()));
-      Node included = lookUp(include.item());
-      if (included != null && Configs.isItem(included)) {
-        add(
-            include.item(),
-            included,
-            "include of " + item + (include.line() == 0 ? "" : " line " + include.line()));
-      } else if (!include.optional()) {
-        throw new EffectiveException(
-                Reason.UNKNOWN_INCLUDE,
-                "%s, line %d, includes '%s', which does not exist; '%s?' may be missing"
-                    .formatted(item, include.line(), include.item(), include.item()))
-            .with("item", item)
-            .with("line", include.line())
-            .with("include", include.item());
+    checkNotCircular(item);
+    for (Section section : parse(item, node).lowestFirst(profiles)) {
+      Activation activation = section.activation();
+      if (!activation.matches(profiles, client.labels())) {
+        ignored.add(
+            Ignored.because(
+                item,
+                "The document at line %d requires %s."
+                    .formatted(activation.line(), activation.describe())));
+        continue;
       }
-      places.remove(places.size() - 1);
+      for (Include include : section.includes()) {
+        including.add(new Place(item, include.line()));
+        include(
+            include, "include of " + item + (include.line() == 0 ? "" : " line " + include.line()));
+        including.remove(including.size() - 1);
+      }
+      String condition = section.condition();
+      layers.add(
+          new Layer(
+              item,
+              node.stat().modifiedRevision(),
+              content.type(),
+              condition.isEmpty() ? why : condition,
+              content.isSealed(),
+              node != published,
+              section.properties()));
+      checkLimit("layers", layers.size(), EffectiveLimits.LAYERS_MAX);
     }
-    path.remove(path.size() - 1);
-    layers.add(
-        new Layer(
-            item,
-            node.stat().modifiedRevision(),
-            Configs.contentType(node),
-            why,
-            says.properties()));
-    atMost("layers", layers.size(), EffectiveLimits.LAYERS_MAX);
+  }
+
+  private void include(Include include, String why) {
+    viewer.checkRead(include.item());
+    Node node = lookUp(include.item());
+    if (node != null && isItem(node)) {
+      add(include.item(), node, why);
+    } else if (!include.optional()) {
+      throw EffectiveException.missing(
+          include.item(), including.isEmpty() ? null : including.get(including.size() - 1));
+    }
+  }
+
+  private void checkNotCircular(String item) {
+    List<String> path =
+        Stream.concat(including.stream().map(Place::item), Stream.of(item)).toList();
+    int first = path.indexOf(item);
+    if (first < including.size()) {
+      throw EffectiveException.cycle(
+          "include", path.subList(first, path.size()), including.subList(first, including.size()));
+    }
+    checkLimit("nested includes", path.size(), EffectiveLimits.INCLUDE_DEPTH_MAX);
   }
 
   private ParsedItem parse(String item, Node node) {
-    atMost(
+    checkLimit("layers", ++itemsRead, EffectiveLimits.LAYERS_MAX);
+    checkLimit(
         "bytes of layers", extent.bytes() + node.data().length(), EffectiveLimits.LAYERS_BYTES_MAX);
-    ParsedItem known = reader.read(item, node);
-    if (known.fault() != null) {
+    ParsedItem parsed = reader.read(item, node);
+    if (parsed.fault() != null) {
       throw new EffectiveException(
               Reason.UNREADABLE_LAYER,
-              "%s, line %d: %s".formatted(item, known.fault().line(), known.fault().message()))
+              "%s, line %d: %s".formatted(item, parsed.fault().line(), parsed.fault().message()))
           .with("item", item)
-          .with("line", known.fault().line());
+          .with("line", parsed.fault().line());
     }
-    extent = extent.plus(known.extent().named(item));
-    atMost("properties", extent.properties(), EffectiveLimits.PROPERTIES_MAX);
-    atMost(
-        "characters of keys, values and the names of their items",
+    extent = extent.plus(parsed.extent().named(item));
+    checkLimit("properties", extent.properties(), EffectiveLimits.PROPERTIES_MAX);
+    checkLimit(
+        "characters of keys, values and item names",
         extent.chars(),
         EffectiveLimits.LAYERS_CHARS_MAX);
-    return known;
+    return parsed;
   }
 
-  /**
-   * The node of a name. What is missing comes, and what is found goes, by a change of the children
-   * of the nearest folder that there is.
-   */
+  private @Nullable Node root() {
+    return state.tree().find(Namespaces.configs(client.namespace()));
+  }
+
+  /** Finds a node. A missing one can only appear by a change to the nearest folder's children. */
   private @Nullable Node lookUp(String name) {
-    Node node = root;
+    Node node = root();
     for (String segment : name.split("/", -1)) {
-      Node child = node.child(segment);
-      if (child == null) {
-        see(node.stat().childrenRevision());
-        return null;
+      if (node == null) {
+        break;
       }
+      Node child = node.child(segment);
+      dependOn(child == null ? node.stat().childrenRevision() : child.stat().createdRevision());
       node = child;
     }
-    see(node.stat().modifiedRevision());
     return node;
   }
 
-  private void see(long seenRevision) {
-    revision = Math.max(revision, seenRevision);
+  private boolean isItem(Node node) {
+    dependOn(node.stat().modifiedRevision());
+    return Configs.isItem(node);
   }
 
-  private static void atMost(String what, long value, long max) {
-    if (value > max) {
-      throw EffectiveException.tooLarge("%,d %s".formatted(value, what), max);
-    }
+  private void dependOn(long other) {
+    revision = Math.max(revision, other);
   }
 }

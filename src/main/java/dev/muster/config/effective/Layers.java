@@ -1,30 +1,73 @@
 package dev.muster.config.effective;
 
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What a configuration is made of.
+ * The inputs of a configuration.
  *
- * @param layers lowest first: a later one overrides an earlier one
- * @param ignored items that look like layers and do not apply
- * @param revision the newest that can have changed any of this; grows with every change of it
+ * @param layers lowest first; a later one overrides an earlier one
+ * @param ignored items and documents that look like layers but do not apply
+ * @param profiles the active profiles, with defaults applied and groups expanded
+ * @param revision the newest that may have changed any of this; it grows with every change
  * @param extent of all layers together
  */
-public record Layers(List<Layer> layers, List<Ignored> ignored, long revision, Extent extent) {
-  private static final String WITHHELD = "it is secret, and you may not reveal it";
+public record Layers(
+    List<Layer> layers,
+    List<Ignored> ignored,
+    List<String> profiles,
+    long revision,
+    Extent extent) {
 
-  /** An item that does not apply, and why. */
-  public record Ignored(String item, String reason) {
-    static Ignored withheld(String item) {
-      return new Ignored(item, WITHHELD);
+  /**
+   * An item or document that does not apply.
+   *
+   * @param withheld true for a secret that the caller may not reveal
+   * @param optIn true if it would apply with the namespace setting {@code appNamedLayers}
+   */
+  public record Ignored(
+      String item, String reason, @Nullable Boolean withheld, @Nullable Boolean optIn) {
+    static Ignored because(String item, String reason) {
+      return new Ignored(item, reason, null, null);
+    }
+
+    static Ignored secret(String item) {
+      return new Ignored(
+          item, "The item is secret and you lack the reveal permission.", true, null);
+    }
+
+    static Ignored untilOptIn(String item) {
+      return new Ignored(item, "The namespace setting appNamedLayers is off.", null, true);
     }
   }
 
-  /** The items that would be layers for somebody who may reveal them. */
+  /** Returns the secret items that would be layers if the caller could reveal them. */
   public List<String> withheld() {
-    return ignored.stream()
-        .filter(item -> item.reason().equals(WITHHELD))
-        .map(Ignored::item)
-        .toList();
+    return ignored.stream().filter(item -> item.withheld() != null).map(Ignored::item).toList();
+  }
+
+  /** Returns the revision in use of each item. */
+  public SortedMap<String, Long> revisions() {
+    SortedMap<String, Long> revisions = new TreeMap<>();
+    layers.forEach(layer -> revisions.put(layer.item(), layer.revision()));
+    return revisions;
+  }
+
+  /** Returns the same layers, listing only some of the ignored items. */
+  public Layers listingIgnored(Predicate<String> isVisible) {
+    return new Layers(
+        layers,
+        ignored.stream().filter(entry -> isVisible.test(entry.item())).toList(),
+        profiles,
+        revision,
+        extent);
+  }
+
+  /** Returns the same layers, also depending on a change at the given revision. */
+  public Layers dependingOn(long other) {
+    return new Layers(layers, ignored, profiles, Math.max(revision, other), extent);
   }
 }

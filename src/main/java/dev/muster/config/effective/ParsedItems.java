@@ -17,10 +17,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class ParsedItems {
   /** The same bytes, not equal ones: comparing must not cost what parsing does. */
-  private record Key(Bytes content, Format format) {
+  private record Key(Bytes content, String type, Format format) {
+    static Key of(String item, Node node) {
+      Content content = Content.of(node);
+      return new Key(content.data(), content.type(), content.format(item));
+    }
+
     @Override
     public boolean equals(@Nullable Object other) {
-      return other instanceof Key key && key.content == content && key.format == format;
+      return other instanceof Key key
+          && key.content == content
+          && key.format == format
+          && key.type.equals(type);
     }
 
     @Override
@@ -51,16 +59,14 @@ final class ParsedItems {
   /** The item parsed, if that is known. */
   @Nullable ParsedItem known(String item, Node node) {
     synchronized (kept) {
-      return kept.get(new Key(node.data(), Content.of(node).format(item)));
+      return kept.get(Key.of(item, node));
     }
   }
 
   /** The item parsed, for once: what nobody has asked for since is not kept. */
   ParsedItem once(String item, Node node) {
     ParsedItem known = known(item, node);
-    return known == null
-        ? ParsedItem.of(Content.of(node).format(item), node.data().array())
-        : known;
+    return known == null ? ParsedItem.of(item, Content.of(node)) : known;
   }
 
   /**
@@ -91,10 +97,9 @@ final class ParsedItems {
     if (known != null) {
       return known;
     }
-    Format format = Content.of(node).format(item);
-    ParsedItem parsed = ParsedItem.of(format, node.data().array());
+    ParsedItem parsed = ParsedItem.of(item, Content.of(node));
     synchronized (kept) {
-      if (kept.put(new Key(node.data(), format), parsed) == null) {
+      if (kept.put(Key.of(item, node), parsed) == null) {
         keptBytes += parsed.extent().keptBytes();
       }
       Iterator<ParsedItem> oldest = kept.values().iterator();

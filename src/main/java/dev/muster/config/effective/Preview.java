@@ -3,6 +3,7 @@ package dev.muster.config.effective;
 import dev.muster.config.Configs;
 import dev.muster.config.Content;
 import dev.muster.config.ItemMetadata;
+import dev.muster.config.Namespaces;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
@@ -17,6 +18,7 @@ import dev.muster.core.Step;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
@@ -73,6 +75,21 @@ public final class Preview {
     for (Edit edit : edits) {
       deleteEmptied(state, Configs.path(namespace, edit.item()), edit, put, changes);
     }
+    return apply(state, changes);
+  }
+
+  /** Tries turning the namespace setting {@code appNamedLayers} on or off. */
+  public static Outcome withAppNamedLayers(State state, String namespace, boolean enabled) {
+    Node node = Objects.requireNonNull(Namespaces.find(state, namespace));
+    return apply(
+        state,
+        List.of(
+            new Change.SetAttributes(
+                Namespaces.path(namespace),
+                Namespaces.withAppNamedLayers(node.attributes(), enabled))));
+  }
+
+  private static Outcome apply(State state, List<Change> changes) {
     Command command = new Command.Transact(List.of(), changes);
     Limits.check(command);
     long incarnation =

@@ -1,7 +1,7 @@
 package dev.muster.config.effective;
 
 import dev.muster.config.effective.EffectiveException.Place;
-import dev.muster.config.effective.Merge.Said;
+import dev.muster.config.effective.Merge.Definition;
 import dev.muster.format.Property;
 import dev.muster.format.Property.Kind;
 import java.util.ArrayList;
@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,10 +24,18 @@ final class References {
    * @param keys that were looked up for its value itself, those that others are made of included;
    *     empty for a plain value
    * @param unresolved references that were kept as they are written
+   * @param isSecret whether any part of the value comes from a secret item
    */
-  record Resolved(String value, Kind kind, List<String> keys, List<String> unresolved) {}
+  record Resolved(
+      String value, Kind kind, List<String> keys, List<String> unresolved, boolean isSecret) {
+    static Resolved literal(Definition definition) {
+      Property property = definition.property();
+      return new Resolved(
+          property.value(), property.kind(), List.of(), List.of(), definition.layer().isSecret());
+    }
+  }
 
-  private final Map<String, Said> merged;
+  private final Function<String, @Nullable Definition> merged;
   private final Map<String, Resolved> resolved = new HashMap<>();
 
   /** The keys that are being resolved, from the outermost on. */
@@ -35,28 +44,28 @@ final class References {
   private long references;
   private long chars;
 
-  References(Map<String, Said> merged) {
+  References(Function<String, @Nullable Definition> merged) {
     this.merged = merged;
   }
 
   /** What a property says that is there. */
-  Resolved resolve(String key, Said said) {
+  Resolved resolve(String key, Definition definition) {
     Resolved known = resolved.get(key);
     if (known != null) {
       return known;
     }
-    Property property = said.property();
+    Property property = definition.property();
     Template template = Template.of(property);
     Resolved result;
     if (template == null) {
-      result = new Resolved(property.value(), property.kind(), List.of(), List.of());
+      result = Resolved.literal(definition);
     } else {
       if (!path.add(key)) {
         throw cycle(key);
       }
       if (path.size() > EffectiveLimits.REFERENCE_DEPTH_MAX) {
         throw EffectiveException.tooLarge(
-            "references that lead to references", EffectiveLimits.REFERENCE_DEPTH_MAX);
+            "chained references", EffectiveLimits.REFERENCE_DEPTH_MAX);
       }
       Set<String> keys = new LinkedHashSet<>();
       Set<String> unresolved = new LinkedHashSet<>();
@@ -65,7 +74,14 @@ final class References {
       path.remove(key);
       result =
           new Resolved(
-              out.toString(), kind(property, template), List.copyOf(keys), List.copyOf(unresolved));
+              out.toString(),
+              kind(property, template),
+              List.copyOf(keys),
+              List.copyOf(unresolved),
+              definition.layer().isSecret()
+                  || keys.stream()
+                      .map(resolved::get)
+                      .anyMatch(target -> target != null && target.isSecret()));
     }
     resolved.put(key, result);
     return result;
@@ -108,13 +124,13 @@ final class References {
       Set<String> keys,
       Set<String> unresolved) {
     if (++references > EffectiveLimits.REFERENCES_MAX) {
-      throw EffectiveException.tooLarge("more references", EffectiveLimits.REFERENCES_MAX);
+      throw EffectiveException.tooLarge("references", EffectiveLimits.REFERENCES_MAX);
     }
     StringBuilder name = new StringBuilder();
     write(reference.key(), name, keys, new LinkedHashSet<>());
     String key = name.toString();
     keys.add(key);
-    Said target = merged.get(key);
+    Definition target = merged.apply(key);
     if (target != null) {
       Resolved found = resolve(key, target);
       append(out, found.value()); // what is unresolved in there is told of that property
@@ -130,8 +146,7 @@ final class References {
     chars += text.length();
     if (chars > EffectiveLimits.RESOLVED_CHARS_MAX) {
       throw EffectiveException.tooLarge(
-          "more characters in the values that references are resolved in",
-          EffectiveLimits.RESOLVED_CHARS_MAX);
+          "characters in resolved values", EffectiveLimits.RESOLVED_CHARS_MAX);
     }
     out.append(text);
   }
@@ -141,12 +156,12 @@ final class References {
     List<String> cycle = new ArrayList<>(keys.subList(keys.indexOf(key), keys.size()));
     List<Place> places = new ArrayList<>();
     for (String step : cycle) {
-      @Nullable Said said = merged.get(step);
-      if (said != null) {
-        places.add(new Place(said.layer().item(), said.property().line()));
+      @Nullable Definition definition = merged.apply(step);
+      if (definition != null) {
+        places.add(new Place(definition.layer().item(), definition.property().line()));
       }
     }
     cycle.add(key);
-    return EffectiveException.cycle("references", cycle, places);
+    return EffectiveException.cycle("reference", cycle, places);
   }
 }

@@ -126,7 +126,7 @@ record Template(List<Part> parts) {
     Template parse(int from, int to, int depth) {
       if (depth > EffectiveLimits.REFERENCE_NESTING_MAX) {
         throw EffectiveException.tooLarge(
-            "references within each other", EffectiveLimits.REFERENCE_NESTING_MAX);
+            "nested references", EffectiveLimits.REFERENCE_NESTING_MAX);
       }
       List<Part> parts = new ArrayList<>();
       StringBuilder plain = new StringBuilder();

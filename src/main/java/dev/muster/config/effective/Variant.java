@@ -32,17 +32,17 @@ record Variant(String item, Node node, SortedMap<String, String> conditions) {
   /** Why it does not apply to a client; absent if it does. */
   @Nullable String ignoredFor(SortedMap<String, String> labels) {
     if (conditions.isEmpty()) {
-      return "it has no conditions: give the item labels 'for.NAME', such as for.zone=a";
+      return "The variant has no conditions. Give it labels named 'for.NAME', such as for.zone=a.";
     }
     for (Map.Entry<String, String> condition : conditions.entrySet()) {
       String actual = labels.get(condition.getKey());
       if (!condition.getValue().equals(actual)) {
-        return "it is for %s=%s; the client %s"
+        return "The variant requires %s=%s, but the client %s."
             .formatted(
                 condition.getKey(),
                 condition.getValue(),
                 actual == null
-                    ? "does not say its " + condition.getKey()
+                    ? "has no label " + condition.getKey()
                     : "has " + condition.getKey() + "=" + actual);
       }
     }

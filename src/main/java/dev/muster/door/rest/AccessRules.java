@@ -107,8 +107,11 @@ final class AccessRules {
           one(reads ? Verb.READ : Verb.PUBLISH, item(query, segments));
       case "change-requests" -> changeRequest(segments, reads, query);
       case "diff", "listeners", "reports" -> one(Verb.READ, item(query, segments));
+      // A read is checked again for each layer.
+      case "effective" ->
+          reads ? somewhere(own(segments, CONFIGS)) : one(Verb.READ, own(segments, CONFIGS));
       // They are made of many items.
-      case "effective", "keys", "export" -> one(Verb.READ, own(segments, CONFIGS));
+      case "applications", "keys", "export" -> one(Verb.READ, own(segments, CONFIGS));
       // They tell how what there is differs.
       case "import" -> publishSeeing(own(segments, CONFIGS));
       case "copy" -> {
@@ -236,6 +239,13 @@ final class AccessRules {
     address.add(NAMESPACES);
     address.add(segments.get(NAMESPACE));
     address.addAll(below);
+    return new Address(address);
+  }
+
+  /** Returns the address of an item, whose name need not be valid. */
+  static Address item(String namespace, String name) {
+    List<String> address = new ArrayList<>(List.of(NAMESPACES, namespace, CONFIGS));
+    address.addAll(List.of(name.split("/", -1)));
     return new Address(address);
   }
 

@@ -31,6 +31,7 @@ final class AllowedMethods {
           AllChangeRequestsResource.class,
           AllRolloutsResource.class,
           AllServicesResource.class,
+          ApplicationsResource.class,
           AuditResource.class,
           BarriersResource.class,
           BulkResource.class,

@@ -8,6 +8,7 @@ import static dev.muster.door.rest.ApiSchemas.text;
 import static dev.muster.door.rest.ApiSchemas.texts;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.muster.config.effective.Applications;
 import dev.muster.config.effective.Effective;
 import dev.muster.config.effective.KeySearch;
 import dev.muster.config.effective.Layers;
@@ -180,6 +181,8 @@ final class ApiAnswers {
           DoubleBarriersResource.DoubleBarrierPage.class,
           DoubleBarriersResource.DoubleBarrierShown.class,
           DoubleBarriersResource.Entered.class,
+          Applications.Application.class,
+          ApplicationsResource.ApplicationList.class,
           EffectiveJson.ChangeLine.class,
           EffectiveJson.Configuration.class,
           EffectiveJson.LayerLine.class,

@@ -180,7 +180,6 @@ final class ApiBodies {
         .has("items", list(ref("Known"), Watchlist.ITEMS_MAX));
     new Body(components, "Known").requires("namespace", "name");
     new Body(components, "PreviewBody")
-        .requires("changes")
         .has("changes", list(ref("ItemChange"), EffectiveLimits.PREVIEW_CHANGES_MAX));
     new Body(components, "ItemChange").requires("item");
   }

@@ -66,6 +66,16 @@ final class ApiParameters {
             .in(Parameter.In.QUERY)
             .description("The client's labels, for example `zone=a,tier=gold`")
             .schema(ApiDocument.string()));
+    ApiDocument.query(
+        components,
+        EffectiveQuestion.ITEMS,
+        "Comma-separated items to use below the application's layers; `name?` is optional",
+        ApiDocument.string());
+    ApiDocument.query(
+        components,
+        EffectiveQuestion.EXTENSIONS,
+        "File extensions of the application's layers, lowest first, or `none`",
+        ApiDocument.string());
     components.addParameter(
         "propertyKey",
         OASFactory.createParameter()

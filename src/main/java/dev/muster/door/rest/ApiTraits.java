@@ -60,7 +60,7 @@ final class ApiTraits {
     EXPLAINS(List.of("author", "message"), Map.of()),
     PLANS(List.of("mode", "dryRun", "diff"), Map.of()),
     SHOWS_LINES(List.of("context", "rows"), Map.of()),
-    OF_CLIENT(List.of("profile", "clientLabels", "as", "resolve"), Map.of()),
+    OF_CLIENT(List.of("profile", "clientLabels", "as", "resolve", "items", "extensions"), Map.of()),
     FILTERS(
         List.of(
             SelectionQuery.HEALTH, SelectionQuery.TAG, SelectionQuery.WHERE, SelectionQuery.PORT),
@@ -199,8 +199,9 @@ final class ApiTraits {
           Map.entry(
               "rollBackConfig",
               EnumSet.of(FENCES, COMPARES, CREATES_IF, CONFLICTS, CHECKS, BUDGET, EXPLAINS)),
-          Map.entry("getEffective", EnumSet.of(READS, POLLS, CHECKS, OF_CLIENT)),
+          Map.entry("getEffective", EnumSet.of(READS, POLLS, CHECKS, OF_CLIENT, FOLLOWS)),
           Map.entry("previewEffective", EnumSet.of(READS, CONTENT, MEDIA_TYPE, CHECKS, OF_CLIENT)),
+          Map.entry("listApplications", EnumSet.of(READS, POLLS)),
           Map.entry("findKeys", EnumSet.of(READS)),
           Map.entry("diffReleases", EnumSet.of(READS, SHOWS_LINES)),
           Map.entry("diffConfig", EnumSet.of(READS, CONTENT, MEDIA_TYPE, SHOWS_LINES)),

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "Configuration")
 public class ConfigItemResource {
   /** Says that this content is one that only some are given. */
-  private static final String ROLLOUT = "Muster-Rollout";
+  static final String ROLLOUT = "Muster-Rollout";
 
   private static final String RELEASE = "release";
   private static final String AT = "at";
@@ -65,8 +65,8 @@ public class ConfigItemResource {
   private final Configs configs;
   private final Reads reads;
   private final LongPolls polls;
-  private final EventStreams streams;
-  private final EncodedAnswers encoded;
+  private final ItemStreams streams;
+
   private final Fencing fencing;
   private final Listenings listenings;
   private final Contents contents;
@@ -76,8 +76,7 @@ public class ConfigItemResource {
       Configs configs,
       Reads reads,
       LongPolls polls,
-      EventStreams streams,
-      EncodedAnswers encoded,
+      ItemStreams streams,
       Fencing fencing,
       Listenings listenings,
       Contents contents,
@@ -90,7 +89,6 @@ public class ConfigItemResource {
     this.reads = reads;
     this.polls = polls;
     this.streams = streams;
-    this.encoded = encoded;
   }
 
   /** What became of a write. */
@@ -116,24 +114,23 @@ public class ConfigItemResource {
   @Parameter(
       name = ConfigsResource.CONTENT,
       in = ParameterIn.QUERY,
-      description = "Of a stream: with the contents, as `content` or `contentBase64`",
+      description = "Includes `content` or `contentBase64` in stream events",
       schema = @Schema(type = SchemaType.BOOLEAN))
   @Parameter(
       name = RELEASE,
       in = ParameterIn.QUERY,
-      description = "What the item was in this release",
+      description = "Returns the content of this release",
       schema = @Schema(type = SchemaType.INTEGER, format = "int64", minimum = "1"))
   @Parameter(
       name = AT,
       in = ParameterIn.QUERY,
-      description = "What the item was at this time, such as `2026-01-31T14:05:00Z`",
+      description = "Returns the content at this time, such as `2026-01-31T14:05:00Z`",
       schema = @Schema(type = SchemaType.STRING, format = "date-time"))
   @Operation(
       operationId = "getConfig",
-      summary = "Reads an item; HEAD without its content; long-polls; streams changes",
+      summary = "Read or watch an item",
       description =
-          "With `Accept: text/event-stream`, a stream of `put` and `delete` events; with"
-              + " `content=true` with the contents.")
+          "Supports HEAD and long polling. With `Accept: text/event-stream`, streams `put` and `delete` events.")
   @APIResponse(
       responseCode = "200",
       description = "The content",
@@ -147,13 +144,7 @@ public class ConfigItemResource {
     Listenings.Target listened = Listenings.item(where.path());
     if (Headers.wantsEvents(context)) {
       Query query = Query.of(context, STREAM_PARAMETERS);
-      return streams.answerSeated(
-          context,
-          query,
-          where,
-          state -> ConfigProblems.demand(state, name.namespace),
-          ConfigsResource.describe(encoded, "", query.flag(ConfigsResource.CONTENT)),
-          listenings.stream(context, listened, EventStreams.from(context, query)));
+      return streams.open(context, query, where, name.item::equals, listened);
     }
     Query query = Query.of(context, GET_PARAMETERS);
     if (query.text(RELEASE) != null || query.text(AT) != null) {
@@ -175,7 +166,7 @@ public class ConfigItemResource {
       RoutingContext context, State state, Named name, Query query, List<Long> known) {
     String at = query.text(AT);
     if (at != null && query.text(RELEASE) != null) {
-      throw Query.invalid(AT, "goes without '" + RELEASE + "': name a time or a release");
+      throw Query.invalid(AT, "cannot be combined with '" + RELEASE + "'");
     }
     ConfigProblems.demand(state, name.namespace);
     Release release =
@@ -188,9 +179,11 @@ public class ConfigItemResource {
               Code.UNKNOWN_RELEASE,
               release == null
                   ? at == null
-                      ? "no such release of '" + name.item + "' is kept"
-                      : "at that time there was no '" + name.item + "', or it is not kept any more"
-                  : "the item '" + name.item + "' was deleted by release " + release.number())
+                      ? "That release of '"
+                          + name.item
+                          + "' does not exist or is no longer retained."
+                      : "Item '" + name.item + "' has no retained release at that time."
+                  : "Item '" + name.item + "' was deleted by release " + release.number() + ".")
           .at(state);
     }
     if (release.held().isSealed()) {
@@ -249,36 +242,36 @@ public class ConfigItemResource {
   static Problem unknown(Named name) {
     return new Problem(
         Code.UNKNOWN_ITEM,
-        "there is no item '" + name.item + "' in the namespace '" + name.namespace + "'");
+        "Item '" + name.item + "' does not exist in namespace '" + name.namespace + "'.");
   }
 
   @PUT
   @Parameter(
       name = Labels.OWNER,
       in = ParameterIn.QUERY,
-      description = "Whom to ask about the item; empty for nobody. Absent: stays",
+      description = "The owner of the item; empty clears it. Unchanged if omitted",
       schema = @Schema(type = SchemaType.STRING))
   @Parameter(
       name = Labels.DESCRIPTION,
       in = ParameterIn.QUERY,
-      description = "What the item is. Absent: stays",
+      description = "A description of the item. Unchanged if omitted",
       schema = @Schema(type = SchemaType.STRING))
   @Parameter(
       name = Labels.LABELS,
       in = ParameterIn.QUERY,
-      description = "All of its labels, as in `team=pay,zone=eu`. Absent: stay",
+      description = "Replaces all labels, such as `team=pay,zone=eu`. Unchanged if omitted",
       schema = @Schema(type = SchemaType.STRING))
   @Parameter(
       name = Labels.SECRET,
       in = ParameterIn.QUERY,
-      description = "Whether the content is kept sealed, for who may reveal it. Absent: stays",
+      description =
+          "Encrypts the item and requires the reveal permission to read it. Unchanged if omitted",
       schema = @Schema(type = SchemaType.BOOLEAN))
   @Operation(
       operationId = "putConfig",
-      summary = "Writes an item",
+      summary = "Publish an item",
       description =
-          "`If-Match: \"17\"` writes only over revision 17, `If-None-Match: *` only creates. The"
-              + " same content and type again change nothing and wake nobody.")
+          "`If-Match: \"17\"` requires revision 17, and `If-None-Match: *` only creates. Publishing the same content and type again changes nothing and notifies no watchers.")
   @RequestBody(
       required = true,
       content =
@@ -287,14 +280,14 @@ public class ConfigItemResource {
               schema = @Schema(type = SchemaType.STRING, format = "binary")))
   @APIResponse(
       responseCode = "200",
-      description = "It was replaced, or was so already",
+      description = "The item was replaced or is unchanged",
       content =
           @Content(
               mediaType = MediaType.APPLICATION_JSON,
               schema = @Schema(implementation = ItemWritten.class)))
   @APIResponse(
       responseCode = "201",
-      description = "It was created",
+      description = "The item was created",
       content =
           @Content(
               mediaType = MediaType.APPLICATION_JSON,
@@ -348,8 +341,8 @@ public class ConfigItemResource {
   }
 
   @DELETE
-  @Operation(operationId = "deleteConfig", summary = "Deletes an item")
-  @APIResponse(responseCode = "200", description = "It is gone")
+  @Operation(operationId = "deleteConfig", summary = "Delete an item")
+  @APIResponse(responseCode = "200", description = "The item was deleted")
   @Fenced
   public Uni<Answer> delete(@Context RoutingContext context) {
     Publication publication =

@@ -3,8 +3,6 @@ package dev.muster.door.rest;
 import dev.muster.config.ConfigPages;
 import dev.muster.config.Configs;
 import dev.muster.config.ItemMetadata;
-import dev.muster.config.Namespaces;
-import dev.muster.core.Event;
 import dev.muster.core.Node;
 import dev.muster.core.State;
 import dev.muster.watch.Scope;
@@ -19,7 +17,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.ParameterIn;
@@ -54,12 +51,12 @@ public class ConfigsResource {
       Set.of(Query.CONSISTENCY, PREFIX, CONTENT, Query.FROM);
 
   private final LongPolls polls;
-  private final EventStreams streams;
+  private final ItemStreams streams;
   private final EncodedAnswers encoded;
   private final Listenings listenings;
 
   ConfigsResource(
-      LongPolls polls, EventStreams streams, EncodedAnswers encoded, Listenings listenings) {
+      LongPolls polls, ItemStreams streams, EncodedAnswers encoded, Listenings listenings) {
     this.listenings = listenings;
     this.polls = polls;
     this.streams = streams;
@@ -70,6 +67,7 @@ public class ConfigsResource {
    * An item; its content, as text or in base64, only where it was asked for.
    *
    * @param secret true for what is kept sealed, whose content is never here
+   * @param rollout true for canary content, in a stream
    */
   public record Item(
       String name,
@@ -83,24 +81,29 @@ public class ConfigsResource {
       Map<String, String> labels,
       @Nullable Boolean secret,
       @Nullable String content,
-      @Nullable String contentBase64) {
-    static Item of(String name, Node node, boolean withContent) {
-      ItemMetadata metadata = ItemMetadata.of(node.attributes());
+      @Nullable String contentBase64,
+      @Nullable Boolean rollout) {
+    /** Describes an item with the content of a node: its own, or a rollout's. */
+    static Item of(String name, Node item, Node node, boolean withContent) {
+      ItemMetadata metadata = ItemMetadata.of(item.attributes());
       Payload payload =
-          withContent && !metadata.isSecret() ? Payload.of(node.data()) : Payload.NONE;
+          withContent && !ItemMetadata.isSecret(node.attributes())
+              ? Payload.of(node.data())
+              : Payload.NONE;
       return new Item(
           name,
           Configs.contentType(node),
           node.data().length(),
           node.stat().modifiedRevision(),
-          Instant.ofEpochMilli(node.stat().createdMillis()).toString(),
+          Instant.ofEpochMilli(item.stat().createdMillis()).toString(),
           Instant.ofEpochMilli(node.stat().modifiedMillis()).toString(),
           metadata.owner(),
           metadata.description(),
           metadata.labels(),
           Contents.mark(metadata.isSecret()),
           payload.content(),
-          payload.contentBase64());
+          payload.contentBase64(),
+          node == item ? null : true);
     }
   }
 
@@ -115,41 +118,37 @@ public class ConfigsResource {
   @Produces(MediaType.APPLICATION_JSON)
   @Operation(
       operationId = "listConfigs",
-      summary = "Lists or searches items; long-polls; streams changes",
+      summary = "List, search or watch items",
       description =
-          "A page with contents ends early rather than hold more than 4 MiB of them, and a search"
-              + " after looking at 10,000 items or, for contents, 8 MiB: follow `next`, also of a"
-              + " page that is empty. With `Accept: text/event-stream`, a stream of `put` and"
-              + " `delete` events from the revision `from` (or `Last-Event-ID`) on.")
+          "A page ends early at 4 MiB of content, and a search after scanning 10,000 items or 8 MiB of content. Follow `next` even if a page is empty. With `Accept: text/event-stream`, streams `put` and `delete` events after the revision in `from` or `Last-Event-ID`.")
   @Parameter(name = PREFIX, in = ParameterIn.QUERY)
   @Parameter(
       name = LABEL,
       in = ParameterIn.QUERY,
       description =
-          "Only items with these labels, as in `zone=eu,team` (`team` with any value). A page may"
-              + " then have few items, or none, and yet a `next`",
+          "Filters by labels, such as `zone=eu,team` (`team` with any value). A page may then be short or empty and still have `next`",
       schema = @Schema(type = SchemaType.STRING))
   @Parameter(
       name = CONTENT,
       in = ParameterIn.QUERY,
-      description = "With the contents: `content`, or `contentBase64` of what is not UTF-8",
+      description = "Includes `content`, or `contentBase64` if the content is not UTF-8",
       schema = @Schema(type = SchemaType.BOOLEAN))
   @Parameter(
       name = ItemSearch.SEARCH,
       in = ParameterIn.QUERY,
-      description = "Only items with this in their names, whatever its case",
+      description = "Filters by a substring of the name, ignoring case",
       schema = @Schema(type = SchemaType.STRING, minLength = 1, maxLength = 256))
   @Parameter(
       name = ItemSearch.SEARCH_CONTENT,
       in = ParameterIn.QUERY,
-      description = "Only items with exactly this in their contents, as far as those are UTF-8",
+      description = "Filters by an exact substring of the content",
       schema = @Schema(type = SchemaType.STRING, minLength = 1, maxLength = 256))
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @Parameter(name = Query.FROM, in = ParameterIn.QUERY)
   @APIResponse(
       responseCode = "200",
-      description = "A page, folder by folder, in the order of names",
+      description = "A page of items, sorted by folder and name",
       content =
           @Content(
               mediaType = MediaType.APPLICATION_JSON,
@@ -218,7 +217,9 @@ public class ConfigsResource {
     ConfigPages.Page page = ConfigPages.page(state, selection);
     return new ItemPage(
         selection.namespace(),
-        page.items().stream().map(item -> Item.of(item.name(), item.node(), content)).toList(),
+        page.items().stream()
+            .map(item -> Item.of(item.name(), item.node(), item.node(), content))
+            .toList(),
         page.more() ? cursor.next(page.last()) : null,
         state
             .tree()
@@ -228,45 +229,11 @@ public class ConfigsResource {
   private Uni<Answer> stream(RoutingContext context, String namespace) {
     Query query = Query.of(context, STREAM_PARAMETERS);
     String prefix = query.text(PREFIX, "");
-    return streams.answerSeated(
+    return streams.open(
         context,
         query,
         new Look.At(Scope.SUBTREE, ConfigPages.folder(namespace, prefix)),
-        state -> ConfigProblems.demand(state, namespace),
-        describe(encoded, prefix, query.flag(CONTENT)),
-        listenings.stream(
-            context, Listenings.prefix(namespace, prefix), EventStreams.from(context, query)));
-  }
-
-  /**
-   * How streams show events of items; absent for those of folders and other names. With contents,
-   * all streams share one encoding.
-   */
-  static Function<Event, @Nullable StreamEvent> describe(
-      EncodedAnswers encoded, String prefix, boolean content) {
-    return event -> {
-      if (event.path().depth() <= Namespaces.configs("x").depth()) {
-        return null;
-      }
-      String name = Configs.name(event.path());
-      if (!name.startsWith(prefix)) {
-        return null;
-      }
-      return switch (Configs.happening(event)) {
-        case PUT -> put(encoded, event, name, content);
-        case DELETED -> new StreamEvent("delete", new ItemDeleted(name, event.revision()));
-        case NOTHING -> null;
-      };
-    };
-  }
-
-  private static StreamEvent put(
-      EncodedAnswers encoded, Event event, String name, boolean content) {
-    if (!content) {
-      return new StreamEvent("put", Item.of(name, event.node(), false));
-    }
-    String key = "event\n" + event.path();
-    return new StreamEvent(
-        "put", encoded.json(key, event.node(), () -> Item.of(name, event.node(), true)));
+        name -> name.startsWith(prefix),
+        Listenings.prefix(namespace, prefix));
   }
 }

@@ -18,10 +18,21 @@ final class EffectiveJson {
   private EffectiveJson() {}
 
   /** An item that applies; its revision is 0 where it is only previewed. */
-  public record LayerLine(String item, long revision, String contentType, String why) {
+  public record LayerLine(
+      String item,
+      long revision,
+      String contentType,
+      String why,
+      @Nullable Boolean secret,
+      @Nullable Boolean rollout) {
     static LayerLine of(Layer layer, long published) {
       return new LayerLine(
-          layer.item(), shown(layer.revision(), published), layer.contentType(), layer.why());
+          layer.item(),
+          shown(layer.revision(), published),
+          layer.contentType(),
+          layer.why(),
+          Contents.mark(layer.isSecret()),
+          layer.isCanary() ? true : null);
     }
   }
 
@@ -35,7 +46,9 @@ final class EffectiveJson {
       int line,
       @Nullable String raw,
       List<String> references,
-      List<Overridden> overrides) {
+      List<Overridden> overrides,
+      @Nullable String writtenKey,
+      @Nullable Boolean secret) {
     static PropertyLine of(Setting setting, long published) {
       return new PropertyLine(
           setting.property().key(),
@@ -46,7 +59,9 @@ final class EffectiveJson {
           setting.property().line(),
           setting.raw(),
           setting.references(),
-          setting.overrides());
+          setting.overrides(),
+          setting.writtenKey(),
+          Contents.mark(setting.isSecret()));
     }
   }
 
@@ -69,6 +84,7 @@ final class EffectiveJson {
       String namespace,
       String app,
       List<String> profiles,
+      List<String> activeProfiles,
       Map<String, String> labels,
       long revision,
       List<LayerLine> layers,
@@ -88,6 +104,7 @@ final class EffectiveJson {
         client.namespace(),
         client.app(),
         client.profiles(),
+        effective.layers().profiles(),
         client.labels(),
         shown(effective.layers().revision(), published),
         effective.layers().layers().stream().map(layer -> LayerLine.of(layer, published)).toList(),
@@ -109,6 +126,7 @@ final class EffectiveJson {
         after.namespace,
         after.app,
         after.profiles,
+        after.activeProfiles,
         after.labels,
         after.revision,
         after.layers,

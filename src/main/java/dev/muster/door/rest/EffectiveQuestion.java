@@ -1,7 +1,14 @@
 package dev.muster.door.rest;
 
+import dev.muster.access.Verb;
+import dev.muster.config.Audience;
 import dev.muster.config.effective.Client;
+import dev.muster.config.effective.Effective;
 import dev.muster.config.effective.EffectiveLimits;
+import dev.muster.config.effective.Layers;
+import dev.muster.core.Bytes;
+import dev.muster.format.Format;
+import dev.muster.format.PropertyText;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +26,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param resolve whether references are resolved
  * @param diff whether the answer tells what changes; of a preview
+ * @param asker the client as rollouts see it; null if it does not identify itself
+ * @param rollouts whether an identified client accepts canary content
  */
-record EffectiveQuestion(Query query, Client client, Form form, boolean resolve, boolean diff) {
+record EffectiveQuestion(
+    Query query,
+    Client client,
+    Form form,
+    boolean resolve,
+    boolean diff,
+    Audience.@Nullable Asker asker,
+    boolean rollouts) {
+  static final String ITEMS = "items";
+  static final String EXTENSIONS = "extensions";
+  static final String ROLLOUTS = "rollouts";
   static final String PROFILE = "profile";
   static final String LABELS = "labels";
   static final String AS = "as";
@@ -27,7 +47,7 @@ record EffectiveQuestion(Query query, Client client, Form form, boolean resolve,
   static final String DIFF = "diff";
 
   private static final Set<String> PARAMETERS =
-      Set.of(Query.CONSISTENCY, PROFILE, LABELS, AS, RESOLVE);
+      Set.of(Query.CONSISTENCY, PROFILE, LABELS, AS, RESOLVE, ITEMS, EXTENSIONS);
 
   private static final Pattern LABEL =
       Pattern.compile(
@@ -41,29 +61,76 @@ record EffectiveQuestion(Query query, Client client, Form form, boolean resolve,
     PROPERTIES,
     YAML,
     /** A JSON object of key to text. */
-    FLAT
+    FLAT;
+
+    String contentType() {
+      return switch (this) {
+        case JSON, FLAT -> Answer.JSON;
+        case PROPERTIES -> Format.PROPERTIES.contentType();
+        case YAML -> Format.YAML.contentType();
+      };
+    }
+  }
+
+  /** Encodes a configuration; layers newer than the published revision are shown as previews. */
+  byte[] encode(Effective effective, long published) {
+    return switch (form) {
+      case JSON -> Json.encode(EffectiveJson.of(client, effective, published));
+      case PROPERTIES -> PropertyText.properties(effective.values());
+      case YAML -> PropertyText.yaml(effective.values());
+      case FLAT -> PropertyText.json(effective.values());
+    };
+  }
+
+  Answer response(byte[] encoded) {
+    return form == Form.JSON
+        ? Answer.of(200).withJson(encoded)
+        : Answer.of(200).withContent(form.contentType(), Bytes.wrap(encoded));
+  }
+
+  /** Rejects a partial configuration, except in the form that lists what is missing. */
+  Layers requireComplete(Layers layers) {
+    if (form != Form.JSON && !layers.withheld().isEmpty()) {
+      throw new Problem(
+              Code.NOT_ALLOWED,
+              "This configuration needs the reveal permission on: "
+                  + String.join(", ", layers.withheld()))
+          .with("verb", Verb.REVEAL.text());
+    }
+    return layers;
   }
 
   static EffectiveQuestion of(RoutingContext context, boolean preview) {
     Set<String> known = new TreeSet<>(PARAMETERS);
-    if (preview) {
-      known.add(DIFF);
-    }
+    known.add(preview ? DIFF : ROLLOUTS);
     Query query = Query.of(context, known);
     RequestPath path = RequestPath.of(context);
+    Audience.Asker asker = RolloutQuery.asker(context);
+    SortedMap<String, String> labels = new TreeMap<>(asker.labels());
+    labels.putAll(labels(query.text(LABELS)));
     Client client =
         new Client(
             ConfigProblems.namespace(path),
             path.from(5),
             profiles(query.text(PROFILE)),
-            labels(query.text(LABELS)));
+            labels,
+            items(query.text(ITEMS)),
+            extensions(query.text(EXTENSIONS)));
     Form form = form(query.text(AS, "json"));
     boolean diff = query.flag(DIFF);
     if (diff && form != Form.JSON) {
-      throw Query.invalid(DIFF, "goes with as=json only");
+      throw Query.invalid(DIFF, "requires as=json");
     }
     boolean resolve = query.text(RESOLVE) == null || query.flag(RESOLVE);
-    return new EffectiveQuestion(query, client, form, resolve, diff);
+
+    return new EffectiveQuestion(
+        query,
+        client,
+        form,
+        resolve,
+        diff,
+        asker.isIdentified() ? asker : null,
+        query.text(ROLLOUTS) == null || query.flag(ROLLOUTS));
   }
 
   private static Form form(String text) {
@@ -72,7 +139,7 @@ record EffectiveQuestion(Query query, Client client, Form form, boolean resolve,
         return form;
       }
     }
-    throw Query.invalid(AS, "is json, properties, yaml or flat");
+    throw Query.invalid(AS, "must be json, properties, yaml or flat");
   }
 
   private static List<String> profiles(@Nullable String text) {
@@ -80,12 +147,12 @@ record EffectiveQuestion(Query query, Client client, Form form, boolean resolve,
     for (String profile : split(text)) {
       if (!Client.isProfile(profile) || profiles.contains(profile)) {
         throw Query.invalid(
-            PROFILE, "is names with commas between, each once; a name is " + Client.PROFILE_RULE);
+            PROFILE, "must be distinct comma-separated names, each " + Client.PROFILE_RULE);
       }
       profiles.add(profile);
     }
     if (profiles.size() > EffectiveLimits.PROFILES_MAX) {
-      throw Query.invalid(PROFILE, "has at most " + EffectiveLimits.PROFILES_MAX + " names");
+      throw Query.invalid(PROFILE, "must have at most " + EffectiveLimits.PROFILES_MAX + " names");
     }
     return profiles;
   }
@@ -96,13 +163,35 @@ record EffectiveQuestion(Query query, Client client, Form form, boolean resolve,
       var matcher = LABEL.matcher(label);
       if (!matcher.matches() || labels.put(matcher.group(1), matcher.group(2)) != null) {
         throw Query.invalid(
-            LABELS, "is name=value with commas between, each name once, as in zone=a,tier=gold");
+            LABELS, "must be name=value pairs with distinct names, such as zone=a,tier=gold");
       }
     }
     if (labels.size() > EffectiveLimits.LABELS_MAX) {
-      throw Query.invalid(LABELS, "has at most " + EffectiveLimits.LABELS_MAX + " labels");
+      throw Query.invalid(LABELS, "must have at most " + EffectiveLimits.LABELS_MAX + " labels");
     }
     return labels;
+  }
+
+  private static List<String> items(@Nullable String text) {
+    List<String> items = List.of(split(text));
+    if (items.contains("") || items.size() > EffectiveLimits.LAYERS_MAX) {
+      throw Query.invalid(
+          ITEMS, "must be up to " + EffectiveLimits.LAYERS_MAX + " comma-separated item names");
+    }
+    return items;
+  }
+
+  private static List<String> extensions(@Nullable String text) {
+    if (text == null) {
+      return Client.EXTENSIONS;
+    }
+    List<String> extensions =
+        text.equals("none") ? List.of() : Stream.of(split(text)).distinct().toList();
+    if (!Client.EXTENSIONS.containsAll(extensions)) {
+      throw Query.invalid(
+          EXTENSIONS, "must be 'none' or some of " + String.join(",", Client.EXTENSIONS));
+    }
+    return extensions;
   }
 
   private static String[] split(@Nullable String text) {
@@ -117,6 +206,7 @@ record EffectiveQuestion(Query query, Client client, Form form, boolean resolve,
     client
         .labels()
         .forEach((name, value) -> key.append('\n').append(name).append('=').append(value));
+    key.append('\n').append(client.items()).append(client.extensions());
     return key.append('\n').append(form).append('\n').append(resolve).toString();
   }
 }

@@ -2,6 +2,7 @@ package dev.muster.door.rest;
 
 import dev.muster.core.Event;
 import dev.muster.core.State;
+import dev.muster.ledger.Feed;
 import dev.muster.ledger.Ledger;
 import dev.muster.subscriber.Seat;
 import dev.muster.watch.Changes;
@@ -33,7 +34,7 @@ final class EventStream {
   private final Vertx vertx;
   private final Context loop;
   private final Ledger ledger;
-  private final Look.At where;
+  private final Feed feed;
   private final Function<Event, @Nullable StreamEvent> describe;
   private final Watchers watchers;
   private final Seat seat;
@@ -58,7 +59,7 @@ final class EventStream {
       RoutingContext routing,
       Vertx vertx,
       Ledger ledger,
-      Look.At where,
+      Feed feed,
       Function<Event, @Nullable StreamEvent> describe,
       long after,
       Watchers watchers,
@@ -71,7 +72,7 @@ final class EventStream {
     this.vertx = vertx;
     this.loop = vertx.getOrCreateContext();
     this.ledger = ledger;
-    this.where = where;
+    this.feed = feed;
     this.describe = describe;
     this.after = after;
     this.watchers = watchers;
@@ -109,7 +110,7 @@ final class EventStream {
       return;
     }
     timer = vertx.setPeriodic(pace.bookmarkMillis, fired -> tick());
-    CompletableFuture<Changes> first = ledger.changes(where.scope(), where.path(), after);
+    CompletableFuture<Changes> first = feed.changes(after);
     // Whatever it is, it takes the head along: none of the first changes may be for this client.
     write(first.isDone() ? COMMENT : bookmark(after));
     seat.told(after);
@@ -128,7 +129,7 @@ final class EventStream {
   }
 
   private void pull() {
-    follow(ledger.changes(where.scope(), where.path(), after));
+    follow(feed.changes(after));
   }
 
   private void follow(CompletableFuture<Changes> future) {
@@ -286,10 +287,7 @@ final class EventStream {
     }
     if (quiet) {
       State state = ledger.local();
-      boolean seenAll =
-          next >= pending.size()
-              && !encoding
-              && where.scope().lastTouched(state, where.path()) <= after;
+      boolean seenAll = next >= pending.size() && !encoding && feed.isCurrent(state, after);
       if (seenAll) {
         after = Math.max(after, state.revision());
         write(bookmark(after));

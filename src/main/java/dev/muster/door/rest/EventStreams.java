@@ -3,6 +3,7 @@ package dev.muster.door.rest;
 import dev.muster.core.Event;
 import dev.muster.core.Path;
 import dev.muster.core.State;
+import dev.muster.ledger.Feed;
 import dev.muster.ledger.Ledger;
 import dev.muster.subscriber.Seat;
 import dev.muster.watch.Changes;
@@ -51,7 +52,7 @@ public class EventStreams {
       Look.At where,
       Consumer<State> check,
       Function<Event, @Nullable StreamEvent> describe) {
-    return answer(context, query, where, check, describe, Seat.NONE);
+    return answer(context, query, where, feed(where), check, describe, Seat.NONE);
   }
 
   /** As {@link #answer}; whoever follows by it is counted as a subscriber of the path. */
@@ -65,6 +66,7 @@ public class EventStreams {
         context,
         query,
         where,
+        feed(where),
         check,
         describe,
         subscriptions.stream(context, where.path(), from(context, query)));
@@ -75,10 +77,17 @@ public class EventStreams {
       RoutingContext context,
       Query query,
       Look.At where,
+      Feed feed,
       Consumer<State> check,
       Function<Event, @Nullable StreamEvent> describe,
       Seat seat) {
-    return answer(context, query, where, check, describe, seat).onFailure().invoke(seat::leave);
+    return answer(context, query, where, feed, check, describe, seat)
+        .onFailure()
+        .invoke(seat::leave);
+  }
+
+  Feed feed(Look.At where) {
+    return Feed.of(ledger, where.scope(), where.path());
   }
 
   /** Where a stream begins; negative for now. */
@@ -91,6 +100,7 @@ public class EventStreams {
       RoutingContext context,
       Query query,
       Look.At where,
+      Feed feed,
       Consumer<State> check,
       Function<Event, @Nullable StreamEvent> describe,
       Seat seat) {
@@ -105,13 +115,11 @@ public class EventStreams {
                 throw problem.at(state);
               }
               watchers.demandRoom(context);
-              boolean nothingMissed =
-                  from < 0 || where.scope().lastTouched(state, where.path()) <= from;
-              if (nothingMissed) {
-                return Uni.createFrom().item(open(state, where, describe, state.revision(), seat));
+              if (from < 0 || feed.isCurrent(state, from)) {
+                return Uni.createFrom().item(open(state, feed, describe, state.revision(), seat));
               }
-              Answer resumed = open(state, where, describe, from, seat);
-              return state.tree().find(where.path()) == null
+              Answer resumed = open(state, feed, describe, from, seat);
+              return state.tree().find(where.path()) == null || feed(where).isCurrent(state, from)
                   ? Uni.createFrom().item(resumed)
                   : unlessForgotten(resumed, where.path(), from);
             });
@@ -130,10 +138,9 @@ public class EventStreams {
               if (changes instanceof Changes.Compacted compacted) {
                 throw new Problem(
                         Code.REVISION_GONE,
-                        "changes since revision "
+                        "The changes after revision "
                             + from
-                            + " are no longer all known; read again, then watch from the"
-                            + " Muster-Revision of that answer")
+                            + " were compacted. Read again, then watch from the Muster-Revision of that response.")
                     .with("oldest", compacted.oldest());
               }
               return stream;
@@ -142,7 +149,7 @@ public class EventStreams {
 
   private Answer open(
       State state,
-      Look.At where,
+      Feed feed,
       Function<Event, @Nullable StreamEvent> describe,
       long after,
       Seat seat) {
@@ -156,7 +163,7 @@ public class EventStreams {
                         routing,
                         vertx,
                         ledger,
-                        where,
+                        feed,
                         describe,
                         after,
                         watchers,

@@ -41,11 +41,11 @@ final class ItemChanges {
       String item = change == null ? null : itemOf.apply(change);
       String field = FIELD + "[" + i + "]";
       if (change == null || item == null) {
-        throw new Problem(Code.MISSING_FIELD, "a change needs 'item'")
+        throw new Problem(Code.MISSING_FIELD, "Each change requires the field 'item'.")
             .with("field", field + ".item");
       }
       if (!items.add(item)) {
-        throw Bodies.invalid(field + ".item", "is there already: name each item once");
+        throw Bodies.invalid(field + ".item", "names an item that is already listed");
       }
       read.add(reader.read(change, item, field));
     }

@@ -34,7 +34,7 @@ public class KeysResource {
       Set.of(Query.CONSISTENCY, KEY, PREFIX, Query.LIMIT, Query.CURSOR);
 
   private final InTurn atOnce =
-      new InTurn(RestLimits.KEY_SEARCHES_AT_ONCE_MAX, Code.TOO_MANY_SEARCHES, "searches for keys");
+      new InTurn(RestLimits.KEY_SEARCHES_AT_ONCE_MAX, Code.TOO_MANY_SEARCHES, "key searches");
 
   private final EffectiveConfigs configs;
   private final Reads reads;
@@ -80,11 +80,9 @@ public class KeysResource {
   @GET
   @Operation(
       operationId = "findKeys",
-      summary =
-          "Tells where a key is defined and who would be affected by changing it, or lists keys",
+      summary = "Find the uses of a key, or list keys",
       description =
-          "With `key`: its definitions, the properties that refer to it, and each application and"
-              + " profile that it has a part in. Else a page of keys.")
+          "With `key`, returns its definitions, the properties that refer to it, and the applications and profiles it affects. Otherwise returns a page of keys.")
   @Parameter(
       name = KEY,
       in = ParameterIn.QUERY,
@@ -93,13 +91,13 @@ public class KeysResource {
   @Parameter(
       name = PREFIX,
       in = ParameterIn.QUERY,
-      description = "Lists the keys that begin so; not together with `key`",
+      description = "Lists the keys with this prefix. Cannot be combined with `key`",
       schema = @Schema(type = SchemaType.STRING))
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @APIResponse(
       responseCode = "200",
-      description = "What is known; `truncated` tells that there is more than is looked at",
+      description = "The result. `truncated` is true if the search reached a limit",
       content = @Content(schema = @Schema(implementation = Keys.class)))
   public Uni<Answer> find(@Context RoutingContext context) {
     String namespace = ConfigProblems.namespace(RequestPath.of(context));
@@ -112,7 +110,7 @@ public class KeysResource {
         && (query.text(PREFIX) != null
             || query.text(Query.LIMIT) != null
             || query.text(Query.CURSOR) != null)) {
-      throw Query.invalid(KEY, "goes without prefix, limit and cursor: it has one answer");
+      throw Query.invalid(KEY, "cannot be combined with prefix, limit or cursor");
     }
     return atOnce.run(
         () ->

@@ -66,6 +66,11 @@ public class Listenings {
             target.at(known.isEmpty() ? Followed.UNSAID : Collections.max(known)));
   }
 
+  /** A poll of many items; the caller leaves the seat. */
+  Seat poll(RoutingContext context, Watchlist list) {
+    return follow(context, Kind.POLL, new Many(list));
+  }
+
   /**
    * A stream.
    *
@@ -82,7 +87,7 @@ public class Listenings {
     return Uni.createFrom()
         .deferred(
             () -> {
-              Seat seat = follow(context, Kind.POLL, new Many(list));
+              Seat seat = poll(context, list);
               return answer
                   .onTermination()
                   .invoke(
@@ -97,7 +102,7 @@ public class Listenings {
 
   /** A poll for many that is answered at once, from what there is at a revision. */
   void answered(RoutingContext context, Watchlist list, long revision) {
-    Seat seat = follow(context, Kind.POLL, new Many(list));
+    Seat seat = poll(context, list);
     seat.told(revision);
     seat.leave();
   }

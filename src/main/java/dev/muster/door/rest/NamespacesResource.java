@@ -74,7 +74,8 @@ public class NamespacesResource {
       @Nullable Long itemsMax,
       @Nullable Long bytesMax,
       @Nullable Integer approvals,
-      @Nullable List<@Nullable Freeze> freezes) {
+      @Nullable List<@Nullable Freeze> freezes,
+      @Nullable Boolean appNamedLayers) {
     Namespaces.Wish wish() {
       return new Namespaces.Wish(
           description,
@@ -82,7 +83,8 @@ public class NamespacesResource {
           instancesMax,
           new Quota.Wish(itemsMax, bytesMax),
           new ChangeRule.Wish(
-              approvals, freezes == null ? null : freezes.stream().map(Freeze::read).toList()));
+              approvals, freezes == null ? null : freezes.stream().map(Freeze::read).toList()),
+          appNamedLayers);
     }
   }
 
@@ -97,7 +99,7 @@ public class NamespacesResource {
 
     private static ChangeRule.Freeze read(@Nullable Freeze freeze) {
       if (freeze == null || freeze.reason == null) {
-        throw new Problem(Code.MISSING_FIELD, "a freeze needs 'from', 'until' and 'reason'")
+        throw new Problem(Code.MISSING_FIELD, "A freeze requires 'from', 'until' and 'reason'.")
             .with("field", "freezes");
       }
       return new ChangeRule.Freeze(millis(freeze.from), millis(freeze.until), freeze.reason);
@@ -109,7 +111,7 @@ public class NamespacesResource {
       } catch (DateTimeException | ArithmeticException malformed) {
         throw new Problem(
                 Code.INVALID_FIELD,
-                "'from' and 'until' of a freeze are times, such as 2027-01-31T06:00:00Z")
+                "A freeze's 'from' and 'until' must be timestamps, such as 2027-01-31T06:00:00Z.")
             .with("field", "freezes");
       }
     }
@@ -132,7 +134,7 @@ public class NamespacesResource {
       }
       if (!days.isIntegralNumber()) {
         throw new Problem(
-                Code.INVALID_FIELD, "the field 'history.days' needs a whole number, or null")
+                Code.INVALID_FIELD, "The field 'history.days' must be an integer or null.")
             .with("field", "history.days");
       }
       long number = days.canConvertToLong() ? days.longValue() : Long.MAX_VALUE;
@@ -177,6 +179,7 @@ public class NamespacesResource {
       long bytesMax,
       int approvals,
       List<Freeze> freezes,
+      boolean appNamedLayers,
       @Nullable Integer items,
       @Nullable Integer services,
       @Nullable Long bytes) {
@@ -195,6 +198,7 @@ public class NamespacesResource {
           quota.bytesMax(),
           rule.approvals(),
           rule.freezes().stream().map(Freeze::of).toList(),
+          Namespaces.hasAppNamedLayers(node),
           null,
           null,
           null);
@@ -213,6 +217,7 @@ public class NamespacesResource {
           bytesMax,
           approvals,
           freezes,
+          appNamedLayers,
           itemsCounted,
           servicesCounted,
           bytesCounted);
@@ -226,19 +231,18 @@ public class NamespacesResource {
   public record NamespaceWritten(String name, long revision, String result) {}
 
   @GET
-  @Operation(operationId = "listNamespaces", summary = "Lists namespaces; long-polls")
+  @Operation(operationId = "listNamespaces", summary = "List namespaces")
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @Parameter(
       name = COUNTS,
       in = ParameterIn.QUERY,
       description =
-          "With how many items and services each has; such an answer has no entity tag and does not"
-              + " wait",
+          "Includes item and service counts. The response has no ETag and cannot be long-polled",
       schema = @Schema(type = SchemaType.BOOLEAN))
   @APIResponse(
       responseCode = "200",
-      description = "A page, in the order of names",
+      description = "A page of namespaces, sorted by name",
       content = @Content(schema = @Schema(implementation = NamespacePage.class)))
   public Uni<Answer> list(@Context RoutingContext context) {
     Query query = Query.of(context, LIST_PARAMETERS);
@@ -306,11 +310,11 @@ public class NamespacesResource {
 
   @GET
   @Path("/{namespace}")
-  @Operation(operationId = "getNamespace", summary = "Shows a namespace; long-polls")
+  @Operation(operationId = "getNamespace", summary = "Get a namespace")
   @Parameter(
       name = COUNTS,
       in = ParameterIn.QUERY,
-      description = "With how much is in it; such an answer has no entity tag and does not wait",
+      description = "Includes usage counts. The response has no ETag and cannot be long-polled",
       schema = @Schema(type = SchemaType.BOOLEAN))
   @APIResponse(
       responseCode = "200",
@@ -349,9 +353,7 @@ public class NamespacesResource {
 
   @PUT
   @Path("/{namespace}")
-  @Operation(
-      operationId = "putNamespace",
-      summary = "Creates a namespace, or describes it anew; how much it may hold and keep")
+  @Operation(operationId = "putNamespace", summary = "Create a namespace or update its settings")
   @RequestBody(
       required = false,
       content =
@@ -360,11 +362,11 @@ public class NamespacesResource {
               schema = @Schema(implementation = NamespaceBody.class)))
   @APIResponse(
       responseCode = "200",
-      description = "It existed",
+      description = "The namespace was updated or is unchanged",
       content = @Content(schema = @Schema(implementation = NamespaceWritten.class)))
   @APIResponse(
       responseCode = "201",
-      description = "It was created",
+      description = "The namespace was created",
       content = @Content(schema = @Schema(implementation = NamespaceWritten.class)))
   public Uni<Answer> put(@Context RoutingContext context) {
     Query.of(context, Set.of());
@@ -374,7 +376,7 @@ public class NamespacesResource {
         .flatMap(
             body -> {
               Namespaces.Wish wish = body == null ? Namespaces.Wish.describedAs("") : body.wish();
-              tellRule(context, name, wish.rule());
+              auditSettings(context, name, wish);
               return Uni.createFrom()
                   .completionStage(() -> namespaces.put(name, wish, precondition));
             })
@@ -382,8 +384,12 @@ public class NamespacesResource {
   }
 
   /** Whoever asks who has turned a review off finds it in the audit trail. */
-  private static void tellRule(RoutingContext context, String name, ChangeRule.Wish rule) {
+  private static void auditSettings(RoutingContext context, String name, Namespaces.Wish wish) {
+    ChangeRule.Wish rule = wish.rule();
     Map<String, String> facts = new TreeMap<>();
+    if (wish.appNamedLayers() != null) {
+      facts.put("appNamedLayers", wish.appNamedLayers().toString());
+    }
     if (rule.approvals() != null) {
       facts.put("approvals", rule.approvals().toString());
     }
@@ -415,13 +421,14 @@ public class NamespacesResource {
 
   @DELETE
   @Path("/{namespace}")
-  @Operation(operationId = "deleteNamespace", summary = "Deletes a namespace")
+  @Operation(operationId = "deleteNamespace", summary = "Delete a namespace")
   @Parameter(
       name = "force",
       in = ParameterIn.QUERY,
-      description = "With all that is in it, in one revision; else only an empty one",
+      description =
+          "Also deletes its contents, in one revision. Otherwise the namespace must be empty",
       schema = @Schema(type = SchemaType.BOOLEAN))
-  @APIResponse(responseCode = "200", description = "It is gone")
+  @APIResponse(responseCode = "200", description = "The namespace was deleted")
   public Uni<Answer> delete(@Context RoutingContext context) {
     Query query = Query.of(context, Set.of("force"));
     String name = ConfigProblems.namespace(RequestPath.of(context));

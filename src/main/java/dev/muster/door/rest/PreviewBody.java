@@ -7,7 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Changes to be tried. */
-public record PreviewBody(@Nullable List<@Nullable ItemChange> changes) {
+public record PreviewBody(
+    @Nullable List<@Nullable ItemChange> changes, @Nullable Boolean appNamedLayers) {
 
   /**
    * A change of an item.
@@ -27,13 +28,17 @@ public record PreviewBody(@Nullable List<@Nullable ItemChange> changes) {
    * @throws Problem if they are not well-formed; their contents are not looked at
    */
   List<Preview.Edit> edits() {
+    if (changes == null && appNamedLayers != null) {
+      return List.of();
+    }
     if (changes == null) {
-      throw new Problem(Code.MISSING_FIELD, "'changes' is needed: a list of what to try")
+      throw new Problem(Code.MISSING_FIELD, "The field 'changes' or 'appNamedLayers' is required.")
           .with("field", ItemChanges.FIELD);
     }
     if (changes.size() > EffectiveLimits.PREVIEW_CHANGES_MAX) {
       throw Bodies.invalid(
-          ItemChanges.FIELD, "has at most " + EffectiveLimits.PREVIEW_CHANGES_MAX + " changes");
+          ItemChanges.FIELD,
+          "must have at most " + EffectiveLimits.PREVIEW_CHANGES_MAX + " changes");
     }
     return ItemChanges.read(changes, ItemChange::item, PreviewBody::edit);
   }
@@ -41,7 +46,7 @@ public record PreviewBody(@Nullable List<@Nullable ItemChange> changes) {
   private static Preview.Edit edit(ItemChange change, String item, String field) {
     boolean delete = change.delete != null && change.delete;
     if (delete == (change.content != null)) {
-      throw Bodies.invalid(field, "needs either 'content' or 'delete': true");
+      throw Bodies.invalid(field, "must have either 'content' or 'delete': true");
     }
     return new Preview.Edit(
         item,

@@ -95,7 +95,7 @@ class LayerSearchTest {
     assertEquals("labels tier=gold,zone=a", layers.layers().get(3).why());
     assertEquals(1, layers.ignored().size());
     assertEquals("application+none.yaml", layers.ignored().get(0).item());
-    assertTrue(layers.ignored().get(0).reason().startsWith("it has no conditions"));
+    assertTrue(layers.ignored().get(0).reason().startsWith("The variant has no conditions"));
     Layers silver =
         shop.configs.layers(
             shop.state(), Shop.labelled("x", Map.of("zone", "a", "tier", "silver"), "prod"));
@@ -104,11 +104,11 @@ class LayerSearchTest {
         Shop.names(silver));
     assertEquals(
         List.of(
-            "it is for tier=gold; the client has tier=silver",
-            "it is for tier=gold; the client has tier=silver"),
+            "The variant requires tier=gold, but the client has tier=silver.",
+            "The variant requires tier=gold, but the client has tier=silver."),
         silver.ignored().stream()
             .map(Layers.Ignored::reason)
-            .filter(reason -> reason.startsWith("it is"))
+            .filter(reason -> reason.startsWith("The variant requires"))
             .toList());
     assertEquals("application.yaml", Shop.names(shop.layers("x")));
   }
@@ -185,13 +185,13 @@ class LayerSearchTest {
   void whatCannotBeReadIsNeverLeftOut() {
     shop.put("application.yaml", "text/plain", "a: 1", Map.of());
     assertEquals("a=1", Shop.text(shop.effective("x")));
-    shop.put("application.yaml", "a: 1\n---\nb: 2\n");
+    shop.put("application.yaml", "a: 1\n---\n- 2\n");
     EffectiveException refused = refused(Reason.UNREADABLE_LAYER, "x");
     assertEquals("application.yaml", refused.facts().get("item"));
     assertEquals(3, refused.facts().get("line"));
     shop.put("application.yaml", "- 1\n");
     refused(Reason.UNREADABLE_LAYER, "x");
-    shop.put("application.yaml", "text/plain; charset=iso-8859-1", "a: 1", Map.of());
+    shop.put("application.yaml", "text/plain; charset=no-such", "a: 1", Map.of());
     refused(Reason.UNREADABLE_LAYER, "x");
     shop.put("application.yaml", "muster.include: image.bin").put("image.bin", "x");
     assertEquals("image.bin", refused(Reason.UNREADABLE_LAYER, "x").facts().get("item"));

@@ -61,28 +61,34 @@ class MergeTest {
         "level[com.acme]: DEBUG");
     check("m[/a].x=1\nm[/a].y=3\nm[/b]=2", "m: {'[/a]': {x: 1, y: 1}, '[/b]': 2}", "m[/a].y: 3");
     check("m[/a][0]=9\nm[/b]=2", "m: {'[/a]': [1, 2], '[/b]': 2}", "m[/a]: [9]");
-    check("m[0]=1", "m: {'[/a]': 1, x: 2}", "m: [1]");
-    check("m[/a]=2", "m: [1, 2]", "m: {'[/a]': 2}");
-    check("m=7", "m: {'[/a]': 1}", "m: 7");
+    check("m.x=2\nm[/a]=1\nm[0]=1", "m: {'[/a]': 1, x: 2}", "m: [1]");
+    check("m=7\nm[/a]=1", "m: {'[/a]': 1}", "m: 7");
     check("m[/a]=1", "m: {'[/a]': 1}", "m: {}");
-    check("m[/a]=1", "m: 7", "m: {'[/a]': 1}");
+    check("m=7\nm[/a]=1", "m: 7", "m: {'[/a]': 1}");
     check("a[x=2\na[x]=1", "a: {'[x]': 1}", "'a[x': 2");
     check("m[0x]=2\nm[1x]=1", "m: {'[1x]': 1}", "m: {'[0x]': 2}");
   }
 
   @Test
-  void whatCannotStandBesideTheHigherGoes() {
-    check("a=1", "a: {b: {c: 1}, d: [1]}", "a: 1");
-    check("a.b=1", "a: 1", "a: {b: 1}");
-    check("a.b.c=1", "a: {b: 1}", "a: {b: {c: 1}}");
+  void aKeyAndTheKeysBelowItAreIndependent() {
+    check("a=1\na.b.c=1\na.d[0]=1", "a: {b: {c: 1}, d: [1]}", "a: 1");
+    check("a=1\na.b=1", "a: 1", "a: {b: 1}");
+    check("a.b=1\na[0]=1\na[1]=2", "a: [1, 2]", "a: {b: 1}");
+    check("a.b=1\na[0]=1", "a: {b: 1}", "a: [1]");
+  }
+
+  @Test
+  void anEmptiedSectionKeepsTheDefaults() {
+    check("a.b=1", "a: {b: 1}", "a:\n#  b: 2");
+    check("a=", "a: 1", "a:");
+    check("a=", "a: 1", "a: {}");
+  }
+
+  @Test
+  void aValueAndAListReplaceEachOther() {
     check("a=1", "a: [1, 2]", "a: 1");
     check("a[0]=1", "a: 7", "a: [1]");
-    check("a.b=1", "a: [1, 2]", "a: {b: 1}");
-    check("a[0]=1", "a: {b: 1}", "a: [1]");
-    check("a=", "a: {b: 1}", "a: null");
-    check("a=", "a: 1", "a: {}");
     check("a=", "a: [1]", "a: {}");
-    check("a.b=2", "a: {b: 1}", "a: 1", "a: {b: 2}");
   }
 
   @Test
@@ -90,7 +96,7 @@ class MergeTest {
     shop.put("application.properties", "log=info\nlog.db=debug\nlist[0]=a\nlist[2]=c");
     assertEquals("list[0]=a\nlist[2]=c\nlog=info\nlog.db=debug", Shop.text(shop.effective("x")));
     shop.put("x/application.properties", "log=warn");
-    assertEquals("list[0]=a\nlist[2]=c\nlog=warn", Shop.text(shop.effective("x")));
+    assertEquals("list[0]=a\nlist[2]=c\nlog=warn\nlog.db=debug", Shop.text(shop.effective("x")));
   }
 
   @Test
@@ -103,8 +109,8 @@ class MergeTest {
     assertEquals(1, setting.property().line());
     assertEquals(
         List.of(
-            new Overridden("x/application.yaml", 3, "1"),
-            new Overridden("application.yaml", 2, "0")),
+            new Overridden("x/application.yaml", 3, "1", null),
+            new Overridden("application.yaml", 2, "0", null)),
         setting.overrides());
   }
 }

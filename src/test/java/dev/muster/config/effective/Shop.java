@@ -3,6 +3,7 @@ package dev.muster.config.effective;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.muster.config.Configs;
+import dev.muster.config.Namespaces;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
 import dev.muster.core.Bytes;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.pcollections.TreePMap;
 
 /** A namespace {@code shop} whose items tests write as they need them. */
 final class Shop implements AutoCloseable {
@@ -28,6 +30,17 @@ final class Shop implements AutoCloseable {
 
   Shop() {
     submit(new Change.Ensure(Path.of("/config/shop"), Life.persistent()));
+  }
+
+  /** Turns appNamedLayers on, as it is in a new namespace. */
+  Shop optIn() {
+    submit(
+        new Change.Ensure(Namespaces.ALL, Life.persistent()),
+        new Change.Put(
+            Namespaces.path(NAMESPACE),
+            Bytes.EMPTY,
+            Namespaces.withAppNamedLayers(TreePMap.empty(), true)));
+    return this;
   }
 
   State state() {
@@ -68,7 +81,7 @@ final class Shop implements AutoCloseable {
   }
 
   static Client labelled(String app, Map<String, String> labels, String... profiles) {
-    return new Client(NAMESPACE, app, List.of(profiles), new TreeMap<>(labels));
+    return client(app, profiles).withLabels(new TreeMap<>(labels));
   }
 
   Effective effective(String app, String... profiles) {

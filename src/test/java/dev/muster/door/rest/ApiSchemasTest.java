@@ -244,6 +244,7 @@ class ApiSchemasTest extends WaitingRequests {
     documented("get", NS + "/diff/{item}", given().get(ns + "/diff/a.yaml?rows=true"));
     documented("get", NS + "/effective/{app}", given().get(ns + "/effective/a"));
     documented("get", NS + "/effective/{app}", given().get(ns + "/effective/a?as=flat"));
+    documented("get", NS + "/applications", given().get(ns + "/applications"));
     documented("get", NS + "/keys", given().get(ns + "/keys?key=a"));
     documented("get", NS + "/keys", given().get(ns + "/keys?prefix=a"));
     given()

@@ -57,6 +57,32 @@ class EffectivePreviewsTest extends EffectiveRequests {
   }
 
   @Test
+  void theOptInToAppNamedLayersHasAPreview() {
+    String settings = Http.API + "/namespaces/" + namespace;
+    given().get(settings).then().body("appNamedLayers", equalTo(true));
+    given()
+        .contentType("application/json")
+        .body("{\"appNamedLayers\": false}")
+        .put(settings)
+        .then()
+        .statusCode(200);
+    given().put(settings).then().statusCode(200);
+    put("application.yml", "timeout: 5");
+    put("cart.yml", "timeout: 9");
+    preview("cart", "?diff=true", "{\"appNamedLayers\": true}")
+        .body("changes.before.value", contains("5"))
+        .body("changes.after.value", contains("9"));
+    get("cart", "").body("properties.value", contains("5")).body("ignored.optIn", contains(true));
+    given()
+        .contentType("application/json")
+        .body("{\"appNamedLayers\": true}")
+        .put(settings)
+        .then()
+        .statusCode(200);
+    get("cart", "").body("properties.value", contains("9"));
+  }
+
+  @Test
   void aPreviewTellsWhatChanges() {
     put("application.yaml", "a: 1\nb: 1\nc: ${a}\n");
     long revision = Long.parseLong(get("x", "").extract().header("Muster-Revision"));

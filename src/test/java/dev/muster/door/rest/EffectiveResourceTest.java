@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quarkus.test.junit.QuarkusTest;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What effective configurations are, and what is refused. */
 @QuarkusTest
 class EffectiveResourceTest extends EffectiveRequests {
+  @Test
+  void aClientChoosesItemsAndExtensions() {
+    Stream.of("db.yml", "db-prod.yml", "application.yml", "application.yaml")
+        .forEach(item -> put(item, "k: 1"));
+    get("cart", "?profile=prod&items=db.yml,gone.yml%3F&extensions=yml,yaml")
+        .body(
+            "layers.item",
+            contains("db.yml", "application.yml", "application.yaml", "db-prod.yml"));
+    get("cart", "?items=db.yml&extensions=none").body("layers.item", contains("db.yml"));
+    get("cart", "?items=gone.yml").statusCode(422).body("code", equalTo("unknown-include"));
+    get("cart", "?extensions=exe").statusCode(400);
+  }
+
   @Test
   void layersAreToldLowestFirstAndEveryPropertyWithItsOrigin() {
     put("application.yaml", "k: 0\nonly: root\n");

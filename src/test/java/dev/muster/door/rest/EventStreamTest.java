@@ -9,6 +9,7 @@ import dev.muster.core.Change;
 import dev.muster.core.Command;
 import dev.muster.core.Event;
 import dev.muster.core.Path;
+import dev.muster.ledger.Feed;
 import dev.muster.ledger.LocalLedger;
 import dev.muster.subscriber.Seat;
 import dev.muster.watch.Scope;
@@ -68,7 +69,7 @@ class EventStreamTest {
                       context,
                       vertx,
                       ledger,
-                      new Look.At(scope, PATH),
+                      Feed.of(ledger, scope, PATH),
                       describe,
                       after,
                       watchers,

@@ -1,6 +1,7 @@
 package dev.muster.door.rest;
 
 import static io.restassured.RestAssured.given;
+import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.equalTo;
@@ -73,7 +74,11 @@ class SecretsTest {
   }
 
   private String token(String name, String verbs) {
-    json("{\"grants\":[{\"verbs\":[" + verbs + "],\"on\":\"/namespaces\"}]}")
+    return token(name, verbs, "/namespaces");
+  }
+
+  private String token(String name, String verbs, String on) {
+    json("{\"grants\":[{\"verbs\":[" + verbs + "],\"on\":\"" + on + "\"}]}")
         .put(API + "/access/roles/" + name)
         .then()
         .statusCode(201);
@@ -164,14 +169,35 @@ class SecretsTest {
     as(app)
         .get(shop + "/effective/web")
         .then()
-        .body("properties.find { it.key == 'url' }.value", equalTo("x-hunter2"));
+        .body("properties.find { it.key == 'url' }.value", equalTo("x-hunter2"))
+        .body("properties.secret", contains(true, true))
+        .body("layers.secret", contains(true, null));
     as(reader)
         .get(shop + "/effective/web")
         .then()
         .statusCode(200)
         .body("ignored.item", equalTo(List.of("db.yaml")))
+        .body("ignored.withheld", contains(true))
         .body("properties", hasSize(1));
     as(reader).get(shop + "/keys?key=db.password").then().body("definitions", hasSize(0));
+  }
+
+  @Test
+  void effectiveConfigurationNeedsReadOnEachLayerOnly() {
+    String narrow =
+        token("narrow-" + NAMES.get(), "\"read\"", shop.substring(API.length()) + "/configs/web");
+    as(narrow).get(shop + "/effective/web").then().statusCode(403); // includes db.yaml
+    as(writer).body("k: 1").put(shop + "/configs/web/application.yaml").then().statusCode(200);
+    as(writer).body("k: 2").put(shop + "/configs/application+a.yaml").then().statusCode(201);
+    as(writer).body("k: 3").put(shop + "/configs/other.yaml").then().statusCode(201);
+    as(reader).get(shop + "/effective/web").then().body("ignored", hasSize(1));
+    as(narrow)
+        .get(shop + "/effective/web")
+        .then()
+        .body("properties.value", contains("1"))
+        .body("ignored", hasSize(0));
+    as(narrow).get(shop + "/effective/other").then().statusCode(403);
+    as(narrow).get(shop + "/effective/web?items=other.yaml").then().statusCode(403);
   }
 
   @Test

@@ -1,0 +1,86 @@
+package dev.muster.config.effective;
+
+import dev.muster.format.Property;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Determines the active profiles from the {@code spring.profiles.*} keys, as Spring Boot does. */
+final class ActiveProfiles {
+  static final String PREFIX = "spring.profiles.";
+  static final String GROUP = PREFIX + "group.";
+
+  private final List<Layer> highestFirst;
+  private final Set<String> active = new LinkedHashSet<>();
+
+  private ActiveProfiles(List<Layer> layers) {
+    highestFirst = new ArrayList<>(layers);
+    Collections.reverse(highestFirst);
+  }
+
+  /**
+   * Returns at least one profile, lowest first.
+   *
+   * @param layers those that apply regardless of profiles, lowest first
+   */
+  static List<String> of(List<String> requested, List<Layer> layers) {
+    return new ActiveProfiles(layers).expand(requested);
+  }
+
+  private List<String> expand(List<String> requested) {
+    highestFirst.forEach(layer -> names(layer, PREFIX + "include").forEach(this::activate));
+    (requested.isEmpty() ? names(PREFIX + "active") : requested).forEach(this::activate);
+    if (active.isEmpty()) {
+      names(PREFIX + "default").forEach(this::activate);
+    }
+    if (active.isEmpty()) {
+      activate("default");
+    }
+    return List.copyOf(active);
+  }
+
+  private void activate(String profile) {
+    if (active.add(profile)) {
+      EffectiveException.checkLimit(
+          "active profiles", active.size(), EffectiveLimits.ACTIVE_PROFILES_MAX);
+      names(GROUP + profile).forEach(this::activate);
+    }
+  }
+
+  private List<String> names(String key) {
+    return highestFirst.stream()
+        .filter(layer -> !ListProperty.keys(layer.properties(), key).isEmpty())
+        .findFirst()
+        .map(layer -> names(layer, key))
+        .orElse(List.of());
+  }
+
+  /** Skips placeholders that only the client or its build can fill, such as {@code @env@}. */
+  private List<String> names(Layer layer, String key) {
+    References references = new References(this::lookUp);
+    return ListProperty.keys(layer.properties(), key).stream()
+        .map(
+            element ->
+                references.resolve(element, Objects.requireNonNull(definition(layer, element))))
+        .flatMap(resolved -> ListProperty.split(resolved.value()).stream())
+        .filter(Client::isProfile)
+        .toList();
+  }
+
+  private Merge.@Nullable Definition lookUp(String key) {
+    return highestFirst.stream()
+        .map(layer -> definition(layer, key))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static Merge.@Nullable Definition definition(Layer layer, String key) {
+    Property property = layer.properties().get(key);
+    return property == null ? null : new Merge.Definition(layer, property, null);
+  }
+}

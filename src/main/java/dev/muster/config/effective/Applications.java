@@ -1,0 +1,145 @@
+package dev.muster.config.effective;
+
+import dev.muster.config.ConfigPages;
+import dev.muster.config.Content;
+import dev.muster.core.Node;
+import dev.muster.core.State;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The applications of a namespace, inferred from the names of its items.
+ *
+ * @param sharedProfiles the profiles of the namespace's defaults
+ * @param truncated whether the namespace has more items than were examined
+ */
+public record Applications(List<Application> all, List<String> sharedProfiles, boolean truncated) {
+  /** Tells {@code cart-prod.yml} from {@code cart-service.yml} when no other item does. */
+  private static final Set<String> USUAL_PROFILES =
+      Set.of(
+          "default",
+          "dev",
+          "development",
+          "docker",
+          "local",
+          "prod",
+          "production",
+          "qa",
+          "stage",
+          "staging",
+          "test",
+          "uat");
+
+  /**
+   * An application with items of its own.
+   *
+   * @param profiles those that its items or the namespace's defaults mention
+   */
+  public record Application(String name, List<String> profiles, List<String> items) {
+    /** Returns a client without a profile, and one for each profile. */
+    Stream<Client> clients(String namespace) {
+      return Stream.concat(Stream.of(List.<String>of()), profiles.stream().map(List::of))
+          .map(requested -> Client.of(namespace, name, requested));
+    }
+  }
+
+  private record File(String item, Node node, LayerName name) {}
+
+  /**
+   * Finds the applications.
+   *
+   * @param only the one folder to search besides the defaults; empty for the whole namespace
+   */
+  static Applications find(State state, String namespace, String only, ParsedItems.Reader reader) {
+    List<File> files = new ArrayList<>();
+    boolean truncated = false;
+    for (String prefix : only.isEmpty() ? List.of("") : List.of(LayerName.DEFAULTS, only + "/")) {
+      ConfigPages.Page page =
+          ConfigPages.page(state, namespace, prefix, "", EffectiveLimits.KEYS_ITEMS_MAX);
+      truncated |= page.more();
+      for (ConfigPages.Item item : page.items()) {
+        LayerName name = LayerName.parse(item.name());
+        if (name != null) {
+          files.add(new File(item.name(), item.node(), name));
+        }
+      }
+    }
+    // Unambiguous and short names come first, because they explain the others.
+    files.sort(
+        Comparator.comparingInt(file -> isAmbiguous(file.name) ? file.name.base().length() : 0));
+
+    SortedSet<String> shared = new TreeSet<>();
+    Map<String, SortedSet<String>> profiles = new HashMap<>(Map.of("", shared));
+    SortedMap<String, SortedSet<String>> items = new TreeMap<>();
+    Extent read = Extent.NONE;
+    for (File file : files) {
+      String app =
+          isAmbiguous(file.name) ? guessApp(file.name, items.keySet(), shared) : file.name.folder();
+      String profile =
+          file.name.profileAfter(
+              file.name.profileAfter(LayerName.DEFAULTS) == null ? app : LayerName.DEFAULTS);
+      if (profile == null) {
+        continue;
+      }
+      items.computeIfAbsent(app, first -> new TreeSet<>()).add(file.item);
+      SortedSet<String> own = profiles.computeIfAbsent(app, first -> new TreeSet<>());
+      if (!profile.isEmpty()) {
+        own.add(profile);
+      }
+      if (read.bytes() > EffectiveLimits.KEYS_BYTES_MAX
+          || read.properties() > EffectiveLimits.KEYS_PROPERTIES_MAX) {
+        truncated = true;
+      } else if (!Content.of(file.node).isSealed()) {
+        ParsedItem parsed = reader.read(file.item, file.node);
+        read = read.plus(parsed.extent());
+        parsed.sections().forEach(section -> own.addAll(section.profiles()));
+      }
+    }
+    items.remove("");
+    List<Application> all = new ArrayList<>();
+    items.forEach(
+        (app, names) ->
+            all.add(
+                new Application(
+                    app, union(profiles.getOrDefault(app, shared), shared), List.copyOf(names))));
+    return new Applications(all, List.copyOf(shared), truncated);
+  }
+
+  private static List<String> union(Set<String> own, Set<String> shared) {
+    return Stream.concat(own.stream(), shared.stream())
+        .distinct()
+        .limit(EffectiveLimits.KEYS_CONFIGURATIONS_MAX)
+        .sorted()
+        .toList();
+  }
+
+  private static boolean isAmbiguous(LayerName name) {
+    return name.folder().isEmpty() && name.profileAfter(LayerName.DEFAULTS) == null;
+  }
+
+  /**
+   * Splits {@code app-profile} at the last dash that follows an application or precedes a profile.
+   */
+  private static String guessApp(LayerName name, Set<String> apps, Set<String> profiles) {
+    String base = name.base();
+    for (int dash = base.lastIndexOf('-');
+        dash > 0 && !apps.contains(base);
+        dash = base.lastIndexOf('-', dash - 1)) {
+      String app = base.substring(0, dash);
+      String profile = base.substring(dash + 1);
+      if (apps.contains(app) || profiles.contains(profile) || USUAL_PROFILES.contains(profile)) {
+        return app;
+      }
+    }
+    return base;
+  }
+}

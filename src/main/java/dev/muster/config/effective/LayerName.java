@@ -1,0 +1,66 @@
+package dev.muster.config.effective;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The name of an item that may be a layer: {@code folder/base+variant.extension}.
+ *
+ * @param folder empty in the namespace's root
+ */
+record LayerName(String folder, String base) {
+  static final String DEFAULTS = "application";
+
+  /** Returns null if no layer has such an extension. */
+  static @Nullable LayerName parse(String item) {
+    int slash = item.lastIndexOf('/');
+    int dot = item.lastIndexOf('.');
+    if (dot <= slash + 1) {
+      return null;
+    }
+    int plus = item.indexOf('+', slash + 1);
+    LayerName name =
+        new LayerName(
+            item.substring(0, Math.max(0, slash)),
+            item.substring(slash + 1, plus < 0 ? dot : Math.min(plus, dot)));
+    return name.extensions(Client.EXTENSIONS).contains(item.substring(dot + 1)) ? name : null;
+  }
+
+  /** Returns the names of an application's layers without a profile, lowest first. */
+  static List<LayerName> of(String app) {
+    List<String> bases =
+        app.contains("/") || app.equals(DEFAULTS) ? List.of(DEFAULTS) : List.of(DEFAULTS, app);
+    return Stream.of("", app)
+        .flatMap(folder -> bases.stream().map(base -> new LayerName(folder, base)))
+        .toList();
+  }
+
+  LayerName forProfile(String profile) {
+    return new LayerName(folder, base + "-" + profile);
+  }
+
+  /** Returns the profile if the base is {@code name-profile}, "" if it is the name, else null. */
+  @Nullable String profileAfter(String name) {
+    if (base.equals(name)) {
+      return "";
+    }
+    String rest = base.startsWith(name + "-") ? base.substring(name.length() + 1) : "";
+    return Client.isProfile(rest) ? rest : null;
+  }
+
+  /**
+   * Returns the extensions that count: {@code application.conf} is HOCON, {@code nginx.conf} is
+   * not.
+   */
+  List<String> extensions(List<String> requested) {
+    return profileAfter(DEFAULTS) != null
+        ? requested
+        : requested.stream().filter(extension -> !extension.equals("conf")).toList();
+  }
+
+  /** Returns the item name of a file in this folder. */
+  String resolve(String file) {
+    return folder.isEmpty() ? file : folder + "/" + file;
+  }
+}

@@ -1,0 +1,165 @@
+package dev.muster.config.effective;
+
+import dev.muster.config.Configs;
+import dev.muster.config.Content;
+import dev.muster.config.Rollout;
+import dev.muster.config.Rollouts;
+import dev.muster.config.effective.Applications.Application;
+import dev.muster.config.secret.SecretException;
+import dev.muster.core.Node;
+import dev.muster.core.State;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the effective configurations that fail after a write. The write itself stands, because
+ * related items may be published in any order.
+ */
+public final class PublishCheck {
+  /**
+   * A configuration that cannot be computed.
+   *
+   * @param items those that were read up to the failure; the detail may quote them
+   */
+  public record Failure(Client client, String detail, Set<String> items) {}
+
+  private final State state;
+  private final String namespace;
+  private final Viewer viewer;
+  private final ParsedItems.Reader reader;
+  private Extent spent = Extent.NONE;
+
+  PublishCheck(State state, String namespace, Viewer viewer, ParsedItems.Reader reader) {
+    this.state = state;
+    this.namespace = namespace;
+    this.viewer = viewer;
+    this.reader = reader;
+  }
+
+  /** Returns whether an item may be a layer. It is cheap enough for an event loop. */
+  public static boolean concerns(State state, String namespace, String item) {
+    Node node = Configs.find(state, namespace, item);
+    return node == null
+        || LayerName.parse(item) != null
+        || Content.of(node).format(item).isStructured();
+  }
+
+  /**
+   * Returns the distinct failures of configurations that use any of the written or deleted items.
+   * Tries each application with each profile by itself, within the limits of a key search.
+   */
+  public List<Failure> failures(Set<String> written) {
+    Map<String, Failure> failures = new LinkedHashMap<>();
+    if (written.stream().allMatch(this::isSelfContained)) {
+      return List.of();
+    }
+    for (Client client : clients(written)) {
+      Failure failure = compute(client, written);
+      if (failure != null) {
+        failures.putIfAbsent(failure.detail(), failure);
+      }
+      if (failures.size() == EffectiveLimits.WARNINGS_MAX
+          || spent.properties() > EffectiveLimits.KEYS_PROPERTIES_MAX
+          || spent.chars() > EffectiveLimits.KEYS_MERGED_CHARS_MAX) {
+        break;
+      }
+    }
+    return List.copyOf(failures.values());
+  }
+
+  /** Spares most writes the search: a small layer of plain values depends on nothing else. */
+  private boolean isSelfContained(String item) {
+    Node node = Configs.find(state, namespace, item);
+    if (node == null
+        || Content.of(node).isSealed()
+        || Rollouts.find(state, namespace, item) != null) {
+      return false;
+    }
+    ParsedItem parsed = reader.read(item, node);
+    return parsed.fault() == null
+        && parsed.extent().references() == 0
+        && !parsed.extent().isLong()
+        && parsed.sections().stream()
+            .allMatch(
+                section ->
+                    section.includes().isEmpty()
+                        && section.properties().keySet().stream().allMatch(PublishCheck::isPlain));
+  }
+
+  private static boolean isPlain(String key) {
+    return key.length() <= EffectiveLimits.KEY_CHARS_MAX && !key.startsWith(ActiveProfiles.PREFIX);
+  }
+
+  /** Returns the clients to try, those of the items' own applications first. */
+  private List<Client> clients(Set<String> written) {
+    LayerName single = written.size() == 1 ? LayerName.parse(written.iterator().next()) : null;
+    String folder =
+        single != null && single.profileAfter(LayerName.DEFAULTS) != null ? single.folder() : "";
+    Applications found = Applications.find(state, namespace, folder, reader);
+    Application defaults = new Application(LayerName.DEFAULTS, found.sharedProfiles(), List.of());
+    Set<SortedMap<String, String>> labelSets = new LinkedHashSet<>(List.of(new TreeMap<>()));
+    for (String item : written) {
+      Node node = Configs.find(state, namespace, item);
+      if (node != null) {
+        labelSets.add(Variant.of(item, node).conditions());
+      }
+    }
+    return Stream.concat(found.all().stream(), Stream.of(defaults))
+        .sorted(Comparator.comparing(app -> Collections.disjoint(written, app.items())))
+        .flatMap(app -> app.clients(namespace))
+        .flatMap(client -> labelSets.stream().map(client::withLabels))
+        .limit(EffectiveLimits.KEYS_CONFIGURATIONS_MAX)
+        .toList();
+  }
+
+  private @Nullable Failure compute(Client client, Set<String> written) {
+    Set<String> used = new HashSet<>();
+    try {
+      Layers layers =
+          LayerSearch.find(
+              state,
+              client,
+              new Tracking(viewer, used),
+              (item, node) -> {
+                ParsedItem parsed = reader.read(item, node);
+                spent = spent.plus(parsed.extent());
+                return parsed;
+              });
+      if (!Collections.disjoint(written, used)) {
+        spent = spent.plus(Extent.of(0, Effective.of(layers, true).values().values()));
+      }
+      return null;
+    } catch (EffectiveException | SecretException e) {
+      return Collections.disjoint(written, used)
+          ? null
+          : new Failure(client, String.valueOf(e.getMessage()), used);
+    }
+  }
+
+  private record Tracking(Viewer viewer, Set<String> used) implements Viewer {
+    @Override
+    public boolean mayReveal(String item) {
+      return viewer.mayReveal(item);
+    }
+
+    @Override
+    public void checkRead(String item) {
+      used.add(item);
+    }
+
+    @Override
+    public boolean receives(Rollout rollout) {
+      return viewer.receives(rollout);
+    }
+  }
+}

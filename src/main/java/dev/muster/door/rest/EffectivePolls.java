@@ -1,0 +1,249 @@
+package dev.muster.door.rest;
+
+import dev.muster.access.Verb;
+import dev.muster.config.Audience;
+import dev.muster.config.Configs;
+import dev.muster.config.DeliveryNotes;
+import dev.muster.config.Namespaces;
+import dev.muster.config.Rollout;
+import dev.muster.config.Rollouts;
+import dev.muster.config.SharedPaths;
+import dev.muster.config.Watchlist;
+import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.effective.EffectiveException;
+import dev.muster.config.effective.Layer;
+import dev.muster.config.effective.Layers;
+import dev.muster.config.effective.Viewer;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.door.rest.ConfigItemResource.Named;
+import dev.muster.subscriber.Seat;
+import dev.muster.watch.Scope;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.inject.Singleton;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Serves effective configurations: applies canaries, waits for changes and records deliveries. */
+@Singleton
+class EffectivePolls {
+  private final EffectiveConfigs configs;
+  private final LongPolls polls;
+  private final EncodedAnswers encoded;
+  private final Contents contents;
+  private final Admission admission;
+  private final Listenings listenings;
+  private final DeliveryNotes deliveries;
+  private final SharedPaths sharedPaths = new SharedPaths();
+
+  EffectivePolls(
+      EffectiveConfigs configs,
+      LongPolls polls,
+      EncodedAnswers encoded,
+      Contents contents,
+      Admission admission,
+      Listenings listenings,
+      DeliveryNotes deliveries) {
+    this.configs = configs;
+    this.polls = polls;
+    this.encoded = encoded;
+    this.contents = contents;
+    this.admission = admission;
+    this.listenings = listenings;
+    this.deliveries = deliveries;
+  }
+
+  Uni<Answer> get(RoutingContext context, EffectiveQuestion question) {
+    Poll poll = new Poll(context, question);
+    Look.At items = new Look.At(Scope.SUBTREE, Namespaces.configs(poll.namespace));
+    return polls
+        .answer(context, question.query(), items, poll)
+        .onTermination()
+        .invoke((response, failure, cancelled) -> poll.end(response));
+  }
+
+  /** One request. Its evaluations run one after another, on the event loop or on a worker. */
+  private final class Poll implements Look, Viewer {
+    private final RoutingContext context;
+    private final EffectiveQuestion question;
+    private final String namespace;
+    private final Audience.@Nullable Asker canaryAsker;
+    private final @Nullable String clientName;
+
+    /** The rollouts that the latest evaluation used, by item. */
+    private final Map<String, Rollout> canaries = new HashMap<>();
+
+    private @Nullable Seat listener;
+
+    Poll(RoutingContext context, EffectiveQuestion question) {
+      this.context = context;
+      this.question = question;
+      this.namespace = question.client().namespace();
+      Audience.Asker asker = question.asker();
+      this.canaryAsker = question.rollouts() ? asker : null;
+      this.clientName =
+          asker != null && context.request().method() == HttpMethod.GET ? asker.client() : null;
+    }
+
+    @Override
+    public boolean mayReveal(String item) {
+      return contents.mayReveal(context, new Named(namespace, item));
+    }
+
+    @Override
+    public void checkRead(String item) {
+      admission.demand(context, Verb.READ, AccessRules.item(namespace, item));
+    }
+
+    @Override
+    public boolean receives(Rollout rollout) {
+      boolean receives = canaryAsker != null && rollout.judge(canaryAsker).isIn();
+      if (receives) {
+        canaries.put(rollout.item(), rollout);
+      }
+      return receives;
+    }
+
+    @Override
+    public List<At> beside() {
+      At settings = new At(Scope.NODE, Namespaces.path(namespace));
+      return canaryAsker == null
+          ? List.of(settings)
+          : List.of(settings, new At(Scope.SUBTREE, Rollouts.of(namespace)));
+    }
+
+    @Override
+    public @Nullable Seen atOnce(State state) {
+      begin(state);
+      try {
+        Layers layers = configs.layersAtOnce(state, question.client(), this);
+        return layers == null ? null : seen(state, layers);
+      } catch (EffectiveException e) {
+        return null; // a worker finds out whether a canary is to blame
+      }
+    }
+
+    @Override
+    public Seen at(State state) {
+      begin(state);
+      try {
+        return seen(state, configs.layers(state, question.client(), this));
+      } catch (EffectiveException e) {
+        throw failure(state, e);
+      }
+    }
+
+    private void begin(State state) {
+      ConfigProblems.demand(state, namespace);
+      canaries.clear();
+    }
+
+    private Seen seen(State state, Layers found) {
+      // The tag must also move when a canary is withdrawn, which changes no item.
+      Layers layers =
+          readable(question.requireComplete(found))
+              .dependingOn(canaryAsker == null ? 0 : Rollouts.lastChanged(state, namespace));
+      if (clientName != null && EntityTag.known(context).contains(layers.revision())) {
+        listen(layers);
+      }
+      Node items = Objects.requireNonNull(state.tree().find(Namespaces.configs(namespace)));
+      String view = layers.revisions() + "\n" + layers.ignored();
+      String key = question.key() + '\n' + layers.revision() + view;
+      boolean isLong =
+          (EffectiveConfigs.isLong(layers) || !canaries.isEmpty()) && !encoded.knows(key, items);
+      return new Seen(
+          layers.revision(),
+          isLong,
+          () -> respond(state, layers, key, items),
+          () -> view.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Layers readable(Layers layers) {
+      return layers.listingIgnored(
+          item ->
+              admission.has(
+                  context, new AccessRules.Need(Verb.READ, AccessRules.item(namespace, item))));
+    }
+
+    private Answer respond(State state, Layers layers, String key, Node items) {
+      Supplier<byte[]> encode =
+          () ->
+              question.encode(EffectiveConfigs.merge(layers, question.resolve()), state.revision());
+      byte[] body;
+      try {
+        // Decrypted secrets are never cached.
+        body =
+            layers.layers().stream().anyMatch(Layer::isSecret)
+                ? encode.get()
+                : encoded.bytes(key, items, encode);
+      } catch (EffectiveException e) {
+        throw failure(state, e);
+      }
+      if (clientName != null) {
+        layers
+            .revisions()
+            .forEach((item, revision) -> deliveries.sent(namespace, item, clientName, 0, revision));
+      }
+      Answer response = question.response(body);
+      return canaries.isEmpty()
+          ? response
+          : response.withHeader(ConfigItemResource.ROLLOUT, "true");
+    }
+
+    /** A client cannot report a canary that it never received, so the server reports for it. */
+    private Problem failure(State state, EffectiveException e) {
+      if (clientName != null && !canaries.isEmpty() && worksWithoutCanaries(state)) {
+        // The detail may quote other items, which readers of the report need not have access to.
+        String reason =
+            "The effective configuration fails with " + EffectiveProblems.code(e).text() + ".";
+        for (Rollout canary : canaries.values()) {
+          var unused =
+              deliveries.said(namespace, canary.item(), clientName, canary.revision(), reason);
+        }
+      }
+      return EffectiveProblems.of(e, state);
+    }
+
+    private boolean worksWithoutCanaries(State state) {
+      Viewer stable = item -> mayReveal(item);
+      try {
+        EffectiveConfigs.merge(
+            configs.layers(state, question.client(), stable), question.resolve());
+        return true;
+      } catch (EffectiveException e) {
+        return false;
+      }
+    }
+
+    /** Registers the client as a listener of the layers that it has confirmed. */
+    private synchronized void listen(Layers layers) {
+      if (listener == null && !layers.layers().isEmpty()) {
+        SortedMap<Path, Long> known = new TreeMap<>();
+        layers
+            .revisions()
+            .forEach((item, revision) -> known.put(Configs.path(namespace, item), revision));
+        listener = listenings.poll(context, Watchlist.of(known).shared(sharedPaths));
+      }
+    }
+
+    synchronized void end(@Nullable Answer response) {
+      if (listener != null) {
+        if (response != null) {
+          listener.told(response.revision());
+        }
+        listener.leave();
+      }
+      listener = Seat.NONE; // an evaluation that is still running must not register
+    }
+  }
+}

@@ -1,0 +1,139 @@
+package dev.muster.config.effective;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.config.effective.Applications.Application;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Profile rules that the differential tests do not reach. */
+class ProfilesTest {
+  private final Shop shop = new Shop();
+
+  @AfterEach
+  void close() {
+    shop.close();
+  }
+
+  @Test
+  void aNamespaceWithoutTheSettingGainsNoLayers() {
+    shop.put("application.yml", "spring.profiles.group.prod: eu")
+        .put("application-default.yml", "k: 1")
+        .put("application-eu.yml", "k: 2")
+        .put("cart.yml", "k: 3")
+        .put("cart-prod.yml", "k: 4")
+        .put("cart.conf", "k = 5");
+    assertEquals("application.yml", Shop.names(shop.layers("cart")));
+    assertEquals(
+        Stream.of("cart.yml", "cart-prod.yml", "application-eu.yml")
+            .map(Layers.Ignored::untilOptIn)
+            .toList(),
+        shop.layers("cart", "prod").ignored());
+    long before = shop.revision("cart");
+    shop.optIn();
+    assertTrue(shop.revision("cart") > before);
+    assertEquals(
+        "application.yml cart.yml application-default.yml", Shop.names(shop.layers("cart")));
+    assertEquals(
+        "application.yml cart.yml cart-prod.yml application-eu.yml",
+        Shop.names(shop.layers("cart", "prod")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "spring.profiles: docker",
+        "spring: {profiles: [x, docker]}",
+        "spring.config.activate.onProfile: docker"
+      })
+  void olderAndRelaxedSpellingsActivateDocuments(String condition) {
+    shop.put("application.yml", "k: 1\n---\n" + condition + "\nk: 2");
+    assertEquals("k=1", Shop.text(shop.effective("cart")));
+    assertEquals("k=2", Shop.text(shop.effective("cart", "docker")));
+  }
+
+  @Test
+  void aLabelNamesTheCloudPlatform() {
+    shop.put(
+        "application.yml", "k: 1\n---\nspring.config.activate.on-cloud-platform: kubernetes\nk: 2");
+    assertEquals("k=1", Shop.text(shop.effective("cart")));
+    assertEquals(
+        "k=2",
+        Shop.text(shop.effective(Shop.labelled("cart", Map.of("cloud-platform", "kubernetes")))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a & b | c", "a | b & c", "(a", "a)", "!", "a &", "a (b)"})
+  void aMalformedExpressionIsReportedWithItsLine(String expression) {
+    shop.put(
+        "application.yml", "k: 1\n---\nspring.config.activate.on-profile: '" + expression + "'");
+    assertEquals(
+        Map.of("item", "application.yml", "line", 3),
+        assertThrows(EffectiveException.class, () -> shop.layers("cart")).facts());
+  }
+
+  @Test
+  void profileNamesMayHavePlaceholders() {
+    shop.put(
+        "application.properties",
+        "region=eu\nspring.profiles.active=${ENV:dev},${region},@maven@,${UNSET}");
+    assertEquals(List.of("dev", "eu"), shop.layers("cart").profiles());
+  }
+
+  @Test
+  void onlyActiveSectionsIncludeItems() {
+    shop.put(
+            "application.properties",
+            "%prod.muster.include=db.yml\n%dev.muster.include=missing.yml\n%prod.pool=9")
+        .put("db.yml", "host: db1\npool: 1");
+    Effective effective = shop.effective("cart", "prod");
+    assertEquals("host=db1\npool=9", Shop.text(effective));
+    assertEquals("%prod.pool", effective.properties().get("pool").writtenKey());
+  }
+
+  @Test
+  void keySearchCoversEveryDocument() {
+    shop.optIn().put("cart.yml", "pool: 1\n---\nspring.config.activate.on-profile: prod\npool: 30");
+    KeySearch.Uses uses = shop.configs.keys(shop.state(), Shop.NAMESPACE).uses("pool");
+    assertEquals(List.of(1, 4), uses.places().stream().map(KeySearch.Place::line).toList());
+    assertEquals(
+        List.of("1", "30"),
+        uses.affected().stream().map(use -> use.winner().property().value()).toList());
+  }
+
+  @Test
+  void applicationsAndProfilesAreInferredFromNames() {
+    Stream.of(
+            "application-eu.yml",
+            "auth-service-dev.yml",
+            "auth-service-eu.yml",
+            "cart-service.yml",
+            "cart-service-blue.yml",
+            "shared/db.yml",
+            "nginx.conf")
+        .forEach(item -> shop.put(item, "k: 1"));
+    shop.put("team/web/application.properties", "%qa.k=1\nspring.profiles.group.all[0]=qa");
+    assertEquals(
+        List.of(
+            new Application(
+                "auth-service",
+                List.of("dev", "eu"),
+                List.of("auth-service-dev.yml", "auth-service-eu.yml")),
+            new Application(
+                "cart-service",
+                List.of("blue", "eu"),
+                List.of("cart-service-blue.yml", "cart-service.yml")),
+            new Application(
+                "team/web",
+                List.of("all", "eu", "qa"),
+                List.of("team/web/application.properties"))),
+        shop.configs.applications(shop.state(), Shop.NAMESPACE).all());
+  }
+}
