@@ -8,6 +8,7 @@ import java.util.Map;
  *
  * @param revision of the item, or of the rollout's content
  * @param why it applies, such as {@code defaults} or {@code profile prod}
+ * @param prefixRank the position of its {@code %profile} prefix among the active profiles, or -1
  * @param properties by effective key; each property keeps its key as written in the item
  */
 public record Layer(
@@ -17,4 +18,5 @@ public record Layer(
     String why,
     boolean isSecret,
     boolean isCanary,
+    int prefixRank,
     Map<String, Property> properties) {}

@@ -184,6 +184,7 @@ final class LayerSearch {
               condition.isEmpty() ? why : condition,
               content.isSealed(),
               node != published,
+              section.rank(profiles),
               section.properties()));
       checkLimit("layers", layers.size(), EffectiveLimits.LAYERS_MAX);
     }

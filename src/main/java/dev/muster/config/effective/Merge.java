@@ -40,6 +40,9 @@ final class Merge {
 
   private final NavigableMap<String, Definition> merged = new TreeMap<>();
 
+  /** The highest {@link Layer#prefixRank} so far of each key or list. */
+  private final Map<String, Integer> prefixRanks = new HashMap<>();
+
   private Merge() {}
 
   static NavigableMap<String, Definition> of(List<Layer> lowestFirst) {
@@ -66,8 +69,13 @@ final class Merge {
                     .with("item", layer.item())
                     .with("line", property.line());
               }
-              added.put(key, new Definition(layer, property, merged.get(key)));
-              replaced.add(outermostList(key));
+              String unit = outermostList(key);
+              int rank = layer.prefixRank();
+              // In SmallRye, %later.key wins over %earlier.key even from a lower layer.
+              if (rank < 0 || rank == prefixRanks.merge(unit, rank, Math::max)) {
+                added.put(key, new Definition(layer, property, merged.get(key)));
+                replaced.add(unit);
+              }
             });
     for (String key : replaced) {
       merged.remove(key);

@@ -109,7 +109,7 @@ class KeySearchTest {
 
   @Test
   void whatCannotBeComputedIsToldAndWhatCannotBeReadIsLeftOut() {
-    shop.put("a/application.yaml", "k: ${k}").put("other.yaml", "k: 1\n---\nk: 2");
+    shop.put("a/application.yaml", "k: ${k}").put("other.yaml", "k: 1\n---\n- 2");
     KeySearch.Uses uses = uses("k");
     assertEquals(1, uses.places().size());
     assertTrue(uses.affected().get(0).fault().contains("k -> k"));

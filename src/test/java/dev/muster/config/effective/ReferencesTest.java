@@ -227,7 +227,7 @@ class ReferencesTest {
   private void tooLarge() {
     EffectiveException refused = assertThrows(EffectiveException.class, () -> shop.effective("x"));
     assertEquals(Reason.TOO_LARGE, refused.reason(), refused.detail());
-    assertTrue(refused.detail().contains("at most"), refused.detail());
+    assertTrue(refused.detail().contains("exceeds the limit"), refused.detail());
   }
 
   @Test

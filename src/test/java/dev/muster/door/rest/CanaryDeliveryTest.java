@@ -127,7 +127,9 @@ class CanaryDeliveryTest extends EffectiveRequests {
     startCanary(content);
     read("canary", "").statusCode(422);
     awaitDelivery("canary", canaryRevision());
-assertEquals(Deliveries.Result.FAILED, Deliveries.of(ledger.local(), namespace, ITEM, canaryRevision()).get(0).result());
+    assertEquals(
+        Deliveries.Result.FAILED,
+        Deliveries.of(ledger.local(), namespace, ITEM, canaryRevision()).get(0).result());
   }
 
   @Test

@@ -48,7 +48,8 @@ class EffectivePollsTest extends EffectiveRequests {
     put("checkout/readme.txt", "y");
     put("shared/other.yaml", "db: 2");
     given().delete(Http.item(namespace, "shared/other.yaml")).then().statusCode(200);
-    Http.await("parked again", () -> ledger.parked() == 20);
+    // Each poll watches the items and the namespace settings.
+    Http.await("parked again", () -> ledger.parked() == 2 * 20);
     assertEquals(20, watchers.count());
     assertEquals(etag, get("checkout", "?profile=prod").statusCode(200).extract().header("ETag"));
     put("shared/db.yaml", "db: 2");

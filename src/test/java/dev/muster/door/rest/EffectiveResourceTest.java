@@ -94,8 +94,8 @@ class EffectiveResourceTest extends EffectiveRequests {
         .body("properties[0].value", equalTo("1"))
         .body("layers[1].why", equalTo("labels zone=a"))
         .body("ignored.item", contains("application+none.yaml", "application+gold.yaml"))
-        .body("ignored[0].reason", startsWith("it has no conditions"))
-        .body("ignored[1].reason", containsString("does not say its tier"));
+        .body("ignored[0].reason", startsWith("The variant has no conditions"))
+        .body("ignored[1].reason", containsString("has no label tier"));
     get("x", "?labels=tier=gold,zone=a").body("properties[0].value", equalTo("2"));
     get("x", "?labels=zone=b").body("properties[0].value", equalTo("0"));
     get("x", "").body("properties[0].value", equalTo("0"));
@@ -133,7 +133,7 @@ class EffectiveResourceTest extends EffectiveRequests {
 
   @Test
   void aLayerThatCannotBeReadIsToldNotLeftOut() {
-    put("application.yaml", "a: 1\n---\nb: 1\n");
+    put("application.yaml", "a: 1\n---\n- 1\n");
     get("x", "")
         .statusCode(422)
         .header("Muster-Revision", org.hamcrest.Matchers.notNullValue())
