@@ -4,12 +4,12 @@ import dev.muster.access.Address;
 import dev.muster.access.Admittance;
 import dev.muster.access.Authority;
 import dev.muster.access.Identity;
+import dev.muster.access.Rights;
 import dev.muster.access.SignIns;
 import dev.muster.access.Tokens;
 import dev.muster.access.Users;
 import dev.muster.access.Verb;
 import dev.muster.door.rest.RolesResource.KnownGrant;
-import dev.muster.ledger.Ledger;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.HttpMethod;
@@ -48,27 +48,17 @@ public class AccessResource {
   private static final String TOKEN = "token";
   private static final String USER = "user";
 
-  private final Admittance admittance;
   private final Admission admission;
   private final Authority authority;
-  private final Ledger ledger;
   private final Reads reads;
   private final SignIns signIns;
   private final SingleSignOn signOn;
 
   AccessResource(
-      Admittance admittance,
-      Admission admission,
-      SignIns signIns,
-      Authority authority,
-      Ledger ledger,
-      Reads reads,
-      SingleSignOn signOn) {
-    this.admittance = admittance;
+      Admission admission, SignIns signIns, Authority authority, Reads reads, SingleSignOn signOn) {
     this.admission = admission;
     this.signIns = signIns;
     this.authority = authority;
-    this.ledger = ledger;
     this.reads = reads;
     this.signOn = signOn;
   }
@@ -91,13 +81,12 @@ public class AccessResource {
    * @param grants the permissions of all the caller's roles
    */
   public record Caller(
-      String name, String kind, List<String> roles, String lets, List<KnownGrant> grants) {}
-
-  private Caller caller(Identity who) {
-    String lets = admittance.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    List<KnownGrant> grants =
-        authority.rights(ledger.local(), who).grants().stream().map(KnownGrant::of).toList();
-    return new Caller(who.name(), who.kind().text(), who.roles(), lets, grants);
+      String name, String kind, List<String> roles, String lets, List<KnownGrant> grants) {
+    static Caller of(Identity who, Admittance admittance, Rights rights) {
+      String lets = admittance.name().toLowerCase(Locale.ROOT).replace('_', '-');
+      List<KnownGrant> grants = rights.grants().stream().map(KnownGrant::of).toList();
+      return new Caller(who.name(), who.kind().text(), who.roles(), lets, grants);
+    }
   }
 
   @GET
@@ -109,7 +98,7 @@ public class AccessResource {
       content = @Content(schema = @Schema(implementation = Caller.class)))
   public Uni<Answer> whoAmI(@Context RoutingContext context) {
     Query.of(context, Set.of());
-    return Uni.createFrom().item(Answer.of(200).withJson(caller(Admission.of(context))));
+    return Uni.createFrom().item(Answer.of(200).withJson(admission.caller(Admission.of(context))));
   }
 
   /**
@@ -173,7 +162,7 @@ public class AccessResource {
 
   private Answer signedIn(RoutingContext context, Identity who, String secret) {
     Cookies.keep(context, secret);
-    return Answer.of(200).withJson(caller(who));
+    return Answer.of(200).withJson(admission.caller(who));
   }
 
   @DELETE
@@ -193,7 +182,7 @@ public class AccessResource {
             over -> {
               Cookies.forget(context);
               return Answer.of(200)
-                  .withJson(caller(new Identity(Identity.Kind.ANYONE, "", List.of())));
+                  .withJson(admission.caller(new Identity(Identity.Kind.ANYONE, "", List.of())));
             });
   }
 

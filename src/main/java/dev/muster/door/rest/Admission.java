@@ -163,6 +163,11 @@ public class Admission {
     context.put(KEY, who);
   }
 
+  /** Describes an identity and its current grants for a response. */
+  AccessResource.Caller caller(Identity who) {
+    return AccessResource.Caller.of(who, admittance, authority.rights(ledger.local(), who));
+  }
+
   /** Whose token this is, or which user shows it. */
   private Identity identity(String token) {
     try {

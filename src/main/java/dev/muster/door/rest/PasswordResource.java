@@ -1,6 +1,5 @@
 package dev.muster.door.rest;
 
-import dev.muster.access.Admittance;
 import dev.muster.access.Identity;
 import dev.muster.access.SignIns;
 import dev.muster.door.rest.AccessResource.Caller;
@@ -26,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "Access")
 @Produces(MediaType.APPLICATION_JSON)
 public class PasswordResource {
-  private final Admittance admittance;
+  private final Admission admission;
   private final SignIns signIns;
 
-  PasswordResource(Admittance admittance, SignIns signIns) {
-    this.admittance = admittance;
+  PasswordResource(Admission admission, SignIns signIns) {
+    this.admission = admission;
     this.signIns = signIns;
   }
 
@@ -90,7 +89,7 @@ public class PasswordResource {
               Cookies.keepBrowser(context, in.browser());
               return Answer.of(200)
                   .withRevision(in.revision())
-                  .withJson(Caller.of(in.who(), admittance));
+                  .withJson(admission.caller(in.who()));
             });
   }
 }

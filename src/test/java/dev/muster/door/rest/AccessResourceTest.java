@@ -554,6 +554,7 @@ class AccessResourceTest {
         .statusCode(200)
         .body("name", equalTo("admin"))
         .body("lets", equalTo("tokens"))
+        .body("grants.on", contains("/"))
         .header(
             "Set-Cookie",
             allOf(
