@@ -164,7 +164,7 @@ final class Heartbeat implements Registration {
     if (answer.isDone()) {
       alive(renewed, answer);
     } else if (renewed != null && answer.code().equals("unknown-instance")) {
-      LOG.log(Level.INFO, this + " is not known any more and registers again");
+      LOG.log(Level.INFO, this + " is no longer registered; registering it again");
       listed = false;
       state = State.PENDING;
       schedule(0);
@@ -181,9 +181,9 @@ final class Heartbeat implements Registration {
       LOG.log(
           Level.WARNING,
           this
-              + " was registered by another process, too, at revision "
+              + " was replaced by another process at revision "
               + answer.etag()
-              + ": give each process an id of its own. This one keeps quiet from now on");
+              + ". Heartbeats have stopped; give each process a unique id");
       state = State.REPLACED;
       return;
     }
@@ -254,7 +254,7 @@ final class Heartbeat implements Registration {
     }
     if (!failure.code().equals(warned)) {
       warned = failure.code();
-      LOG.log(Level.WARNING, this + " cannot be kept for now: " + failure.getMessage());
+      LOG.log(Level.WARNING, this + " could not be renewed, retrying: " + failure.getMessage());
     }
     // A proxy may ask for more patience than the lease has.
     schedule(backoff.nextMillis(Math.min(failure.retryAfterMillis(), leaseMillis / 6)));
@@ -298,7 +298,8 @@ final class Heartbeat implements Registration {
       boolean isListed = listed && state != State.REPLACED;
       state = State.CLOSED;
       first.completeExceptionally(
-          new MusterException(MusterException.CLOSED, this + " was closed before it was listed"));
+          new MusterException(
+              MusterException.CLOSED, this + " was closed before it was registered"));
       if (!isListed) {
         return CompletableFuture.completedFuture(null);
       }
@@ -335,13 +336,13 @@ final class Heartbeat implements Registration {
       LOG.log(
           Level.WARNING,
           this
-              + " may be listed until its lease runs out: "
+              + " may stay registered until its lease expires: "
               + Futures.asMuster(failure == null ? new IllegalStateException() : failure)
                   .getMessage());
     } else if (!answer.isDone() && answer.status() != 404) {
       LOG.log(
           Level.WARNING,
-          this + " is not deregistered: " + answer.exception(Outcome.NOT_DONE).getMessage());
+          this + " could not be deregistered: " + answer.exception(Outcome.NOT_DONE).getMessage());
     }
   }
 

@@ -65,7 +65,7 @@ final class Heartbeats {
     heartbeat.begin();
     try {
       if (Futures.join(first) == Registration.State.PENDING) {
-        LOG.log(Level.WARNING, heartbeat + " could not be registered yet; it is tried further");
+        LOG.log(Level.WARNING, heartbeat + " is not registered yet; retrying in the background");
       }
     } catch (MusterException refused) {
       var unusedClosing = heartbeat.closeLater();
@@ -93,7 +93,7 @@ final class Heartbeats {
     try {
       Futures.join(done);
     } catch (MusterException interrupted) {
-      LOG.log(Level.WARNING, "Closing was interrupted; leases run out by themselves");
+      LOG.log(Level.WARNING, "Deregistration was interrupted; the leases will expire");
     } finally {
       timeout.cancel();
     }

@@ -282,6 +282,24 @@ public final class Muster implements AutoCloseable {
   }
 
   /**
+   * Takes an instance out of traffic and waits for the service's subscribers to confirm.
+   *
+   * @param wait 0 to 60 whole seconds
+   * @return whether all subscribers confirmed in time; the instance stays draining either way
+   * @throws MusterException if the instance is unknown or no server responds
+   */
+  public boolean drain(String service, String id, Duration wait) {
+    open();
+    return new Drains(parts).drain(service, id, wait);
+  }
+
+  /** Cancels an instance's drain, if it has one. Fails like {@link #drain}. */
+  public void undrain(String service, String id) {
+    open();
+    new Drains(parts).undrain(service, id);
+  }
+
+  /**
    * The instances of a service that are fit for traffic. When no server answers, the last known
    * ones, which say that they are stale.
    */

@@ -53,7 +53,12 @@ public record Connection(
     // What is registered is to be gone as soon as the program begins to end.
     Runtime.getRuntime()
         .addShutdownHook(
-            new Thread(() -> CLIENTS.values().forEach(Muster::close), "muster-client-close"));
+            new Thread(
+                () -> {
+                  REGISTRATIONS.values().forEach(Registrations::prepareForExit);
+                  CLIENTS.values().forEach(Muster::close);
+                },
+                "muster-client-close"));
   }
 
   public Connection {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class Registrations {
   private final Muster client;
   private final Map<String, Place> places = new ConcurrentHashMap<>();
+  private volatile Runnable beforeExit = () -> {};
 
   Registrations(Muster client) {
     this.client = client;
@@ -49,5 +50,14 @@ public final class Registrations {
     if (place != null) {
       place.close();
     }
+  }
+
+  /** Sets the action to finish before the client is closed at JVM exit. */
+  public void beforeExit(Runnable action) {
+    beforeExit = action;
+  }
+
+  void prepareForExit() {
+    beforeExit.run();
   }
 }

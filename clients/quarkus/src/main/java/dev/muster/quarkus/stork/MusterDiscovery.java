@@ -126,7 +126,7 @@ final class MusterDiscovery implements ServiceDiscovery {
         .failWith(
             () ->
                 new IllegalStateException(
-                    "No server of Muster answers, and the cache does not know the service '"
+                    "Muster returned no instance list and none is cached for service '"
                         + service
                         + "'"));
   }

@@ -1,14 +1,12 @@
 package dev.muster.quarkus.stork;
 
 import dev.muster.client.Instance;
-import dev.muster.client.Port;
 import dev.muster.quarkus.Registrations;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.smallrye.stork.api.Metadata;
 import io.smallrye.stork.api.Metadata.DefaultMetadataKey;
 import io.smallrye.stork.api.ServiceRegistrar;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,30 +59,12 @@ final class MusterRegistrar implements ServiceRegistrar<DefaultMetadataKey> {
 
   private Uni<Void> register(
       String stork, String address, int port, List<String> tags, Map<String, String> metadata) {
-    // The same place has the same id after a restart, and so replaces what it was before.
-    String id =
-        attributes
-            .get(Attributes.INSTANCE_ID)
-            .orElseGet(() -> (address + "-" + port).replaceAll("[^A-Za-z0-9._-]", "-"));
-    Instance instance =
-        Instance.of(id, address, port)
-            .withWeight(Math.toIntExact(attributes.number(Attributes.WEIGHT, 1)))
-            .withZone(attributes.get(Attributes.ZONE).orElse(""))
-            .withRegion(attributes.get(Attributes.REGION).orElse(""))
-            .withVersion(attributes.get(Attributes.VERSION).orElse(""))
-            .withTtl(
-                Duration.ofSeconds(
-                    attributes.number(Attributes.TTL_SECONDS, Instance.TTL_SECONDS_DEFAULT)))
-            .withGrace(
-                Duration.ofSeconds(
-                    attributes.number(Attributes.GRACE_SECONDS, Instance.GRACE_AS_TTL)))
-            .withTags(
-                Stream.concat(tags.stream(), attributes.list(Attributes.TAGS).stream())
-                    .distinct()
-                    .toArray(String[]::new));
-    for (Port named : attributes.ports()) {
-      instance = instance.withPort(named.name(), named.number(), named.protocol());
-    }
+    Instance instance = attributes.instance(address, port);
+    instance =
+        instance.withTags(
+            Stream.concat(tags.stream(), instance.tags().stream())
+                .distinct()
+                .toArray(String[]::new));
     for (Map.Entry<String, String> entry : metadata.entrySet()) {
       instance = instance.withMetadata(entry.getKey(), entry.getValue());
     }

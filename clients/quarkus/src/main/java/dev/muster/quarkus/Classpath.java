@@ -1,0 +1,18 @@
+package dev.muster.quarkus;
+
+/** Optional libraries. These are constants so that a native build drops the code they guard. */
+public final class Classpath {
+  public static final boolean HAS_HEALTH = has("io.smallrye.health.SmallRyeHealthReporter");
+  public static final boolean HAS_STORK = has("io.smallrye.stork.Stork");
+
+  private Classpath() {}
+
+  private static boolean has(String className) {
+    try {
+      Class.forName(className, false, Classpath.class.getClassLoader());
+      return true;
+    } catch (ClassNotFoundException e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package dev.muster.quarkus.registration;
+
+import dev.muster.quarkus.Classpath;
+import dev.muster.quarkus.Connection;
+import io.quarkus.runtime.Application;
+import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
+import io.quarkus.runtime.ShutdownEvent;
+import io.quarkus.runtime.StartupEvent;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.Optional;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
+
+/** Ties the registration to the Quarkus lifecycle if {@code muster.registration.enabled} is set. */
+@Singleton
+final class AutoRegistration {
+  private static final long STARTUP_POLL_MILLIS = 50;
+
+  private volatile Runnable stop = () -> {};
+
+  void onStartup(@Observes StartupEvent event) {
+    Config config = ConfigProvider.getConfig();
+    if (!config.getOptionalValue(RegistrationSettings.ENABLED, Boolean.class).orElse(false)) {
+      return;
+    }
+    Connection connection =
+        Connection.from(config)
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        RegistrationSettings.ENABLED + " requires " + Connection.URL));
+    RegistrationSettings settings = new RegistrationSettings(config);
+    settings.validate();
+    Duration interval = settings.readinessInterval();
+    Duration drainTimeout = settings.drainTimeout();
+    ManagedInstance instance =
+        new ManagedInstance(
+            connection.client(),
+            settings.service(),
+            () -> settings.localInstance(connection.servers()));
+
+    Thread monitor =
+        new Thread(
+            () -> monitor(instance, settings.usesReadiness(), interval), "muster-registration");
+    monitor.setDaemon(true);
+    stop =
+        () -> {
+          monitor.interrupt();
+          instance.stop(drainTimeout);
+        };
+    // JVM shutdown hooks run concurrently, so the client's own hook must wait for the drain too.
+    connection.registrations().beforeExit(stop);
+    monitor.start();
+  }
+
+  /** Quarkus fires this while the HTTP server still accepts requests, and waits for it. */
+  void beforeHttpStops(@Observes ShutdownDelayInitiatedEvent event) {
+    stop.run();
+  }
+
+  /** Covers a failed startup and {@code quarkus.shutdown.delay-enabled=false}. */
+  void onShutdown(@Observes ShutdownEvent event) {
+    stop.run();
+  }
+
+  private static void monitor(ManagedInstance instance, boolean usesReadiness, Duration interval) {
+    try {
+      // StartupEvent precedes the HTTP server. Observing HttpServerStart instead would break the
+      // build of applications that have no HTTP extension.
+      Application application = Application.currentApplication();
+      while (application != null && !application.isStarted()) {
+        Thread.sleep(STARTUP_POLL_MILLIS);
+      }
+      while (!instance.isStopped()) {
+        instance.update(
+            Classpath.HAS_HEALTH && usesReadiness ? Readiness.failure() : Optional.empty());
+        Thread.sleep(interval.toMillis());
+      }
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package dev.muster.quarkus.registration;
+
+import dev.muster.client.Instance;
+import dev.muster.client.Limits;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.config.Config;
+
+/** The {@code muster.registration.*} settings, with defaults from the Quarkus configuration. */
+final class RegistrationSettings extends InstanceSettings {
+  private static final String PREFIX = "muster.registration";
+  static final String ENABLED = PREFIX + ".enabled";
+
+  private final Config config;
+
+  RegistrationSettings(Config config) {
+    super(PREFIX, name -> config.getOptionalValue(PREFIX + "." + name, String.class));
+    this.config = config;
+  }
+
+  /** Parses the instance settings early, so that a typo fails startup and not a later retry. */
+  void validate() {
+    instance("localhost", port());
+  }
+
+  String service() {
+    return get("service")
+        .or(() -> quarkus("application.name"))
+        .orElseThrow(() -> invalid("service", "is required without quarkus.application.name"));
+  }
+
+  boolean usesReadiness() {
+    return config.getOptionalValue(PREFIX + ".readiness", Boolean.class).orElse(true);
+  }
+
+  Duration readinessInterval() {
+    return seconds("readiness-interval-seconds", 2, 1, 3_600);
+  }
+
+  Duration drainTimeout() {
+    return seconds("drain-timeout-seconds", 10, 0, Limits.POLL_WAIT_SECONDS_MAX);
+  }
+
+  /** Describes this process. Call it after startup, when Quarkus reports the port it has bound. */
+  Instance localInstance(List<URI> servers) {
+    String address =
+        get("address")
+            .orElseGet(() -> LocalAddress.find(quarkus("http.host").orElse("0.0.0.0"), servers));
+    return instance(address, port())
+        .withVersion(get("version").or(() -> quarkus("application.version")).orElse(""));
+  }
+
+  private int port() {
+    boolean plain = quarkus("http.insecure-requests").orElse("enabled").equalsIgnoreCase("enabled");
+    int port =
+        number(
+            "port",
+            quarkus(plain ? "http.port" : "http.ssl-port").map(Integer::parseInt).orElse(-1));
+    if (port < 0) {
+      throw invalid("port", "is required when the application has no HTTP server");
+    }
+    return port;
+  }
+
+  private Duration seconds(String name, int defaultValue, int min, int max) {
+    int seconds = number(name, defaultValue);
+    if (seconds < min || seconds > max) {
+      throw invalid(name, "must be from " + min + " to " + max + ", not " + seconds);
+    }
+    return Duration.ofSeconds(seconds);
+  }
+
+  private Optional<String> quarkus(String name) {
+    return config.getOptionalValue("quarkus." + name, String.class);
+  }
+}

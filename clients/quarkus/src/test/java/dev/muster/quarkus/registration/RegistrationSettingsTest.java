@@ -1,0 +1,100 @@
+package dev.muster.quarkus.registration;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.client.Instance;
+import io.smallrye.config.SmallRyeConfigBuilder;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RegistrationSettingsTest {
+  private static RegistrationSettings settings(Map<String, String> overrides) {
+    return new RegistrationSettings(
+        new SmallRyeConfigBuilder()
+            .withDefaultValues(
+                Map.of(
+                    "quarkus.application.name",
+                    "cart",
+                    "quarkus.application.version",
+                    "1.10",
+                    "quarkus.http.host",
+                    "127.0.0.1",
+                    "quarkus.http.port",
+                    "8081",
+                    "quarkus.http.ssl-port",
+                    "8443"))
+            .withDefaultValues(overrides)
+            .build());
+  }
+
+  @Test
+  void defaultsComeFromQuarkus() {
+    RegistrationSettings settings = settings(Map.of());
+    assertEquals("cart", settings.service());
+    assertEquals(
+        Instance.of("127.0.0.1-8081", "127.0.0.1", 8081).withVersion("1.10"),
+        settings.localInstance(List.of()));
+  }
+
+  @Test
+  void defaultsCanBeOverridden() {
+    RegistrationSettings settings =
+        settings(
+            Map.of(
+                "muster.registration.service",
+                "basket",
+                "muster.registration.address",
+                "::1",
+                "muster.registration.port",
+                "80",
+                "muster.registration.version",
+                "2",
+                "muster.registration.metadata",
+                "team = shop"));
+    assertEquals("basket", settings.service());
+    assertEquals(
+        Instance.of("0--1-80", "::1", 80).withVersion("2").withMetadata("team", "shop"),
+        settings.localInstance(List.of()));
+  }
+
+  @Test
+  void usesTheTlsPortWithoutPlainHttp() {
+    assertEquals(
+        8443,
+        settings(Map.of("quarkus.http.insecure-requests", "disabled"))
+            .localInstance(List.of())
+            .port());
+  }
+
+  @Test
+  void wildcardHostWithLocalServerUsesTheHostAddress() throws IOException {
+    assertEquals(
+        InetAddress.getLocalHost().getHostAddress(),
+        settings(Map.of("quarkus.http.host", "0.0.0.0"))
+            .localInstance(List.of(URI.create("http://127.0.0.1")))
+            .address());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"weight, heavy", "metadata, team", "port, -1", "drain-timeout-seconds, 61"})
+  void errorsNameTheSetting(String name, String value) {
+    RegistrationSettings settings = settings(Map.of("muster.registration." + name, value));
+    String message =
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> {
+                  settings.validate();
+                  settings.drainTimeout();
+                })
+            .getMessage();
+    assertTrue(message.startsWith("'" + name + "' of muster.registration"), message);
+  }
+}
