@@ -389,6 +389,19 @@ class ProbeTest {
   // ---- names
 
   @Test
+  void checksHostNamesWithUnderscores() throws Exception {
+    NameResolver loopback = name -> List.of(InetAddress.getLoopbackAddress());
+    try (TestServer server = TestServer.tcp(TestServer.answering(answer("200 OK", "")));
+        VertxProber prober = new VertxProber(AddressPolicy.of(List.of("127.0.0.1/32")), loopback)) {
+      assertEquals(
+          ProbeResult.passing("HTTP 200 OK"),
+          get(
+              prober.probe(
+                  new Target("my_app_1", server.port()), get(StatusRanges.SUCCESS, null))));
+    }
+  }
+
+  @Test
   void aNameIsLookedUpOnceAndEveryAddressJudged() throws Exception {
     CheckSpec spec = new CheckSpec.Tcp(terms(20_000));
     AtomicInteger lookups = new AtomicInteger();
