@@ -1,7 +1,8 @@
-import { test } from "vitest";
+import { expect, test } from "vitest";
+import { agree } from "./editing";
 import { Stage } from "./stage";
 
-const stage = Stage.of();
+const stage = Stage.of(1, `-Dmuster.secrets.keys=a:${Buffer.alloc(32, 7).toString("base64")}`);
 
 const ITEMS: Readonly<Record<string, string>> = {
   "application.yaml": `timeout: 5
@@ -24,17 +25,17 @@ features: [wallet, gift-cards]
   "search/application.properties": "index.shards=4\n",
 };
 
-async function fill(): Promise<void> {
-  await stage.muster.call("PUT", "namespaces/shop");
-  for (const [name, content] of Object.entries(ITEMS)) {
-    await stage.muster.call("PUT", `namespaces/shop/configs/${name}`, content, {
+async function fill(namespace: string, items: typeof ITEMS): Promise<void> {
+  await stage.muster.call("PUT", `namespaces/${namespace}`);
+  for (const [name, content] of Object.entries(items)) {
+    await stage.muster.call("PUT", `namespaces/${namespace}/configs/${name}`, content, {
       "Content-Type": "text/plain",
     });
   }
 }
 
 test("shows the source, overrides and usages of each value", async () => {
-  await fill();
+  await fill("shop", ITEMS);
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/ns/shop/effective");
@@ -46,6 +47,11 @@ test("shows the source, overrides and usages of each value", async () => {
   await page.getByRole("button", { name: "Close" }).click();
   await page.getByRole("button", { name: "checkout" }).click();
   await page.getByRole("row", { name: /timeout 5 application.yaml:1/ }).waitFor();
+  const suggestions = () =>
+    page
+      .locator("datalist option")
+      .evaluateAll((all) => all.map((option) => option.getAttribute("value")));
+  await expect.poll(suggestions).toEqual(["checkout", "search", "prod", "zone=canary"]);
   await page.getByLabel("Profiles").fill("prod");
   await page
     .getByRole("row", { name: /timeout 2 checkout\/application-prod.yaml:2 5 application.yaml/ })
@@ -89,5 +95,76 @@ test("two configurations side by side show what differs, also after a change", a
     "Content-Type": "application/yaml",
   });
   await page.getByRole("row", { name: "cache right only – on" }).waitFor();
+  visitor.expectNoComplaints();
+});
+
+test("secrets stay out of the page until they are revealed", async () => {
+  await fill("vault", {
+    "application.yaml?secret=true": "password: hunter1\ntoken: hunter2\n",
+    "application-prod.yaml?secret=true": "password: hunter3${hunter4}\n",
+    "cart/application.yaml": "url: db://app:${password}@db\ntoken: public\n",
+  });
+  const visitor = await stage.visitor();
+  const { page } = visitor;
+  const button = (name: string) => page.getByRole("button", { name, exact: true });
+  // Includes attributes, such as tooltips.
+  const exposed = async () => [...new Set((await page.content()).match(/hunter\d/g))];
+  await visitor.go("/ns/vault/effective?app=cart&profile=prod&key=password");
+  await page.getByRole("heading", { name: "Defined in" }).waitFor();
+  await page.getByRole("button", { name: /unresolved reference/ }).click();
+  await button("Reveal reference in password").waitFor();
+  await page.getByRole("row", { name: /token public/ }).waitFor();
+  expect(await exposed()).toEqual([]);
+  await visitor.inspect("effective-secrets");
+
+  await button("Reveal password in application.yaml").click();
+  await expect.poll(exposed).toEqual(["hunter1"]);
+  await button("Hide password in application.yaml").click();
+  await expect.poll(exposed).toEqual([]);
+  await button("url").click();
+  await button("Reveal raw url").click();
+  await page.getByText("db://app:${password}@db").first().waitFor();
+  await page.getByRole("heading", { name: "Used by" }).waitFor();
+  expect(await exposed()).toEqual([]);
+  await page.getByLabel("Search keys and values").fill("hunter");
+  await page.getByText("0 properties").waitFor();
+
+  await visitor.go("/ns/vault/effective?app=cart&app2=cart&profile2=prod");
+  await button("Reveal url (left)").click();
+  await expect.poll(exposed).toEqual(["hunter1"]);
+  // A rotated secret is masked again.
+  await fill("vault", { "application.yaml": "password: hunter5\n" });
+  await button("Reveal url (left)").waitFor();
+  expect(await exposed()).toEqual([]);
+  visitor.expectNoComplaints();
+});
+
+test("application-named layers are previewed and then enabled", async () => {
+  await fill("legacy", {
+    "cart.yml": "timeout: 2\n",
+    "cart-prod.yml?secret=true": "password: hunter2\n",
+  });
+  const settings = () => stage.muster.call("GET", "namespaces/legacy");
+  const visitor = await stage.visitor();
+  const { page } = visitor;
+  const dialog = page.getByRole("dialog");
+  await visitor.go("/namespaces");
+  await page.getByRole("button", { name: "Edit legacy" }).click();
+  await dialog.getByLabel("Application-named layers").uncheck();
+  await agree(page, "Save");
+
+  await visitor.go("/ns/legacy/effective?app=cart");
+  await page.getByRole("button", { name: "Preview changes" }).click();
+  await dialog.getByRole("row", { name: "timeout not set 2" }).waitFor();
+  await dialog.getByLabel("Profiles").fill("prod");
+  await dialog.getByRole("button", { name: "Reveal new password" }).waitFor();
+  expect(await page.content()).not.toContain("hunter2");
+  expect(await settings()).toMatchObject({ appNamedLayers: false });
+  await visitor.inspect("effective-opt-in");
+
+  await agree(page, "Enable for namespace");
+  await page.getByRole("row", { name: "timeout 2 cart.yml:1" }).waitFor();
+  expect(await page.getByRole("button", { name: "Preview changes" }).count()).toBe(0);
+  expect(await settings()).toMatchObject({ appNamedLayers: true });
   visitor.expectNoComplaints();
 });

@@ -1,27 +1,33 @@
 import { FormGroup } from "@patternfly/react-core";
 import { useId } from "react";
 import { UrlTextInput } from "../ui/UrlTextInput";
-import type { Known } from "./apps";
-import type { Asked } from "./api";
+import { useApplications, useVariantLabels, type Asked } from "./api";
 
-/** Says whose configuration is looked at; what the namespace knows is proposed. */
+/** Selects an application, profiles and labels, with suggestions from the namespace. */
 export function AskedFields({
   of,
+  namespace,
   asked,
-  known,
   onChange,
 }: {
   /** What these fields are for, if there are two of them. */
   of: string;
+  namespace: string;
   asked: Asked;
-  known: Known | undefined;
   onChange: (field: keyof Asked, value: string) => void;
 }) {
   const id = useId();
+  const applications = useApplications(namespace).data?.applications;
+  const labels = useVariantLabels(namespace).data;
   const fields = [
-    ["app", "Application", "checkout", known?.apps],
-    ["profile", "Profiles", "prod,eu", known?.profiles],
-    ["labels", "Labels", "zone=a,tier=gold", known?.labels],
+    ["app", "Application", "checkout", applications?.map(({ name }) => name)],
+    [
+      "profile",
+      "Profiles",
+      "prod,eu",
+      applications?.find(({ name }) => name === asked.app)?.profiles,
+    ],
+    ["labels", "Labels", "zone=a,tier=gold", labels],
   ] as const;
   return (
     <div className="effective-asked" role="group" aria-label={of}>
@@ -32,7 +38,7 @@ export function AskedFields({
             list={`${id}-${field}-known`}
             autoComplete="off"
             spellCheck={false}
-            placeholder={example}
+            placeholder={`e.g. ${example}`}
             value={asked[field]}
             onChange={(value) => onChange(field, value)}
           />

@@ -3,20 +3,21 @@ import { useMemo, useState } from "react";
 import { useParams, useSearchParams } from "react-router";
 import { Find } from "../ui/Find";
 import { Loaded } from "../ui/Loaded";
+import { NamespaceStatus } from "../ui/NamespaceStatus";
 import { counted } from "../ui/numbers";
 import { Screen } from "../ui/Page";
 import { Teach } from "../ui/Teach";
-import { useLater } from "../ui/useLater";
 import { useUrlChange, useUrlState } from "../ui/useUrlState";
-import { useEffective, useKnown, type Asked, type Configuration } from "./api";
+import { useApplications, useEffective, type Asked, type Configuration } from "./api";
+import { AppNamedLayers } from "./AppNamedLayers";
 import { AskedFields } from "./AskedFields";
 import { compared } from "./compared";
 import "./effective.css";
 import { KeyPanel } from "./KeyPanel";
 import { Made } from "./Made";
 import { Differences, Properties } from "./Properties";
+import { matches } from "./search";
 
-const TYPING_MILLIS = 350;
 /** What the second configuration's fields are called in the address. */
 const OTHER = { app: "app2", profile: "profile2", labels: "labels2" } as const;
 const ONE = { app: "app", profile: "profile", labels: "labels" } as const;
@@ -51,10 +52,9 @@ export function EffectivePage() {
   const [key, setKey] = useUrlState("key");
   const [parameters] = useSearchParams();
   const changeUrl = useUrlChange();
-  const known = useKnown(namespace).data;
   const isComparing = parameters.has(OTHER.app);
-  const left = useEffective(namespace, useLater(one, TYPING_MILLIS));
-  const right = useEffective(namespace, useLater(isComparing ? other : undefined, TYPING_MILLIS));
+  const left = useEffective(namespace, one);
+  const right = useEffective(namespace, isComparing ? other : undefined);
 
   const compare = () =>
     changeUrl((address) => {
@@ -67,6 +67,7 @@ export function EffectivePage() {
   return (
     <Screen
       title="Effective configuration"
+      labels={<NamespaceStatus name={namespace} />}
       actions={
         one.app !== "" && (
           <Button variant="secondary" onClick={compare}>
@@ -79,21 +80,17 @@ export function EffectivePage() {
         <AskedFields
           of={isComparing ? "Left" : "Selection"}
           asked={one}
-          known={known}
+          namespace={namespace}
           onChange={changeOne}
         />
         {isComparing && (
-          <AskedFields of="Right" asked={other} known={known} onChange={changeOther} />
+          <AskedFields of="Right" asked={other} namespace={namespace} onChange={changeOther} />
         )}
       </div>
+      {one.app !== "" && left.data && <AppNamedLayers configuration={left.data} asked={one} />}
       <div className={key === "" ? "" : "effective-beside"}>
         {one.app === "" ? (
-          <NoApp
-            namespace={namespace}
-            apps={known?.apps ?? []}
-            onApp={(app) => changeOne("app", app)}
-            onKey={setKey}
-          />
+          <NoApp namespace={namespace} onApp={(app) => changeOne("app", app)} onKey={setKey} />
         ) : (
           <Shown
             left={left}
@@ -137,8 +134,6 @@ function Shown({
   onSearch: (words: string) => void;
   onKey: (key: string) => void;
 }) {
-  const wanted = search.toLowerCase();
-  const has: Has = ({ key, value }) => `${key} ${value ?? ""}`.toLowerCase().includes(wanted);
   // The one before stays, in grey, until what is asked for has come.
   const isOld = left.isPlaceholderData || right?.isPlaceholderData;
   return (
@@ -149,11 +144,17 @@ function Shown({
       <Loaded query={left}>
         {(configuration) =>
           right === undefined ? (
-            <One configuration={configuration} has={has} onKey={onKey} />
+            <One configuration={configuration} search={search} onKey={onKey} />
           ) : (
             <Loaded query={right}>
               {(other) => (
-                <Both left={configuration} right={other} names={names} has={has} onKey={onKey} />
+                <Both
+                  left={configuration}
+                  right={other}
+                  names={names}
+                  search={search}
+                  onKey={onKey}
+                />
               )}
             </Loaded>
           )
@@ -163,19 +164,17 @@ function Shown({
   );
 }
 
-type Has = (property: { key: string; value?: string }) => boolean;
-
 function One({
   configuration,
-  has,
+  search,
   onKey,
 }: {
   configuration: Configuration;
-  has: Has;
+  search: string;
   onKey: (key: string) => void;
 }) {
-  const found = configuration.properties.filter(has);
-  if (configuration.layers.length === 0) {
+  const found = configuration.properties.filter((property) => matches(property, search));
+  if (configuration.layers.length === 0 && configuration.ignored.length === 0) {
     return (
       <Teach
         title="No configuration for this application"
@@ -200,20 +199,20 @@ function Both({
   left,
   right,
   names,
-  has,
+  search,
   onKey,
 }: {
   left: Configuration;
   right: Configuration;
   names: readonly [string, string];
-  has: Has;
+  search: string;
   onKey: (key: string) => void;
 }) {
   const [only, setOnly] = useUrlState("only");
   const rows = useMemo(() => compared(left.properties, right.properties), [left, right]);
   const differing = rows.filter(({ kind }) => kind !== "same");
-  const found = (only === "" ? rows : differing).filter(({ key, left: one, right: other }) =>
-    has({ key, value: `${one?.value} ${other?.value}` }),
+  const found = (only === "" ? rows : differing).filter((row) =>
+    [row.left, row.right].some((property) => property && matches(property, search)),
   );
   return (
     <>
@@ -236,16 +235,15 @@ function Both({
 
 function NoApp({
   namespace,
-  apps,
   onApp,
   onKey,
 }: {
   namespace: string;
-  apps: readonly string[];
   onApp: (app: string) => void;
   onKey: (key: string) => void;
 }) {
   const [typed, setTyped] = useState("");
+  const apps = useApplications(namespace).data?.applications.map(({ name }) => name) ?? [];
   return (
     <Teach
       title="Select an application"

@@ -5,6 +5,7 @@ import { Loaded } from "../ui/Loaded";
 import { useSidePanel } from "../ui/useSidePanel";
 import { useKey, type Property } from "./api";
 import { Place } from "./Place";
+import { Value } from "./Value";
 
 /** All there is to know of a key: where it is written, who refers to it, whom a change would reach. */
 export function KeyPanel({
@@ -32,13 +33,23 @@ export function KeyPanel({
       {property && (
         <Part title="Effective value" hint="">
           <li>
-            <code>{property.value || "empty"}</code>
+            <Value name={name} of={property} />
             {property.raw !== undefined && (
               <span>
-                written as <code>{property.raw}</code>
+                Raw: <Value name={`raw ${name}`} of={{ ...property, value: property.raw }} />
               </span>
             )}
           </li>
+        </Part>
+      )}
+      {property && (
+        <Part title="Overrides" hint="">
+          {property.overrides.map((override, index) => (
+            <li key={index}>
+              <Place namespace={namespace} item={override.item} line={override.line} />
+              <Value name={`${name} in ${override.item}`} of={override} />
+            </li>
+          ))}
         </Part>
       )}
       <Loaded query={found}>
@@ -76,6 +87,7 @@ export function KeyPanel({
                 </li>
               ))}
             </Part>
+            <p className="muster-subtle">Definitions and usages exclude secret items.</p>
             {truncated && (
               <p className="muster-subtle">The search limit was reached. Results are incomplete.</p>
             )}

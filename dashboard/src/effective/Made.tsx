@@ -2,26 +2,39 @@ import { Alert, ExpandableSection, Label } from "@patternfly/react-core";
 import { counted } from "../ui/numbers";
 import type { Configuration } from "./api";
 import { Place } from "./Place";
+import { Value } from "./Value";
 
 /** What a configuration is made of, the lowest layer first, and what is missing in it. */
 export function Made({ configuration }: { configuration: Configuration }) {
-  const { namespace, layers, ignored, unresolved } = configuration;
+  const { namespace, layers, ignored, properties, unresolved } = configuration;
+  // What looks like a reference in a secret value may be part of a password.
+  const secretKeys = new Set(properties.filter(({ secret }) => secret).map(({ key }) => key));
   return (
     <div className="effective-made">
       <ol className="effective-layers" aria-label="Layers, lowest precedence first">
-        {layers.map(({ item, why }, index) => (
+        {layers.map(({ item, why, secret, rollout }, index) => (
           <li key={`${item} ${index}`}>
             <Place namespace={namespace} item={item} />{" "}
             <Label isCompact variant="outline">
               {why}
-            </Label>
+            </Label>{" "}
+            {secret && (
+              <Label isCompact color="purple">
+                secret
+              </Label>
+            )}{" "}
+            {rollout && (
+              <Label isCompact color="blue">
+                canary
+              </Label>
+            )}
           </li>
         ))}
       </ol>
       {ignored.length > 0 && (
-        <ExpandableSection toggleText={counted(ignored.length, "ignored item")}>
-          {ignored.map(({ item, reason }) => (
-            <div key={item}>
+        <ExpandableSection toggleText={counted(ignored.length, "ignored layer")}>
+          {ignored.map(({ item, reason }, index) => (
+            <div key={index}>
               <Place namespace={namespace} item={item} />{" "}
               <span className="muster-subtle">{reason}</span>
             </div>
@@ -32,6 +45,7 @@ export function Made({ configuration }: { configuration: Configuration }) {
         <Alert
           isInline
           isExpandable
+          toggleAriaLabel="Show unresolved references"
           variant="warning"
           component="h2"
           title={counted(unresolved.length, "unresolved reference")}
@@ -39,8 +53,11 @@ export function Made({ configuration }: { configuration: Configuration }) {
           <p>Clients receive these unchanged and may resolve them from their environment.</p>
           {unresolved.map(({ key, reference, item, line }) => (
             <div key={`${key} ${reference}`}>
-              <code>{`\${${reference}}`}</code> in <code>{key}</code>,{" "}
-              <Place namespace={namespace} item={item} line={line} />
+              <Value
+                name={`reference in ${key}`}
+                of={{ value: `\${${reference}}`, secret: secretKeys.has(key) }}
+              />{" "}
+              in <code>{key}</code>, <Place namespace={namespace} item={item} line={line} />
             </div>
           ))}
         </Alert>

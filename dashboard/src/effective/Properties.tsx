@@ -4,6 +4,8 @@ import { VirtualTable, type Column } from "../ui/VirtualTable";
 import type { Configuration, Property } from "./api";
 import type { Compared } from "./compared";
 import { Place } from "./Place";
+import { MASK } from "./SecretValue";
+import { Value } from "./Value";
 
 function KeyButton({ name, onKey }: { name: string; onKey: (key: string) => void }) {
   return (
@@ -16,18 +18,6 @@ function KeyButton({ name, onKey }: { name: string; onKey: (key: string) => void
     >
       {name}
     </Button>
-  );
-}
-
-function Value({ property }: { property: Property }) {
-  const { value, kind } = property;
-  if (value === "") {
-    return <span className="muster-subtle">{kind === "null" ? "null" : "empty"}</span>;
-  }
-  return (
-    <span className="muster-mono" title={value}>
-      {value}
-    </span>
   );
 }
 
@@ -60,7 +50,7 @@ export function Properties({
                 unresolved
               </Label>
             )}{" "}
-            <Value property={property} />
+            <Value name={property.key} of={property} />
           </>
         ),
       },
@@ -84,9 +74,10 @@ export function Properties({
 }
 
 function Overridden({ overrides }: { overrides: Property["overrides"] }) {
-  const [nearest] = overrides;
+  const masked = overrides.map((each) => (each.secret ? { ...each, value: MASK } : each));
+  const [nearest] = masked;
   if (nearest === undefined) return null;
-  const all = overrides.map(({ item, line, value }) => `${value}  (${item}:${line})`).join("\n");
+  const all = masked.map(({ item, line, value }) => `${value}  (${item}:${line})`).join("\n");
   return (
     <span title={all}>
       <s className="muster-mono">{nearest.value}</s>{" "}
@@ -142,7 +133,7 @@ function Side({ row, of }: { row: Compared; of: "left" | "right" }) {
   if (property === undefined) return <span className="muster-subtle">–</span>;
   return (
     <span className={row.kind === "same" ? "muster-subtle" : "effective-differs"}>
-      <Value property={property} />
+      <Value name={`${row.key} (${of})`} of={property} />
     </span>
   );
 }

@@ -1,7 +1,7 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
-import { encodePath, get, getAll, type Schemas } from "../api/http";
+import { call, encodePath, get, getAll, type Schemas } from "../api/http";
 import { pathIn } from "../api/namespaces";
-import { knownOf } from "./apps";
+import { useLater } from "../ui/useLater";
 
 export type Configuration = Schemas["Configuration"];
 export type Property = Schemas["PropertyLine"];
@@ -15,9 +15,18 @@ export interface Asked {
 }
 
 const ITEMS_MAX = 10_000;
+const TYPING_MILLIS = 350;
+/** An item labelled `for.zone=a` applies to clients labelled `zone=a`. */
+const CONDITION = "for.";
+
+/** Layers depend on the items and on the namespace's settings. */
+function watchesOf(namespace: string) {
+  return [`/config/${namespace}`, `/muster/namespaces/${namespace}`];
+}
 
 /** What an application is configured with, merged from all that applies to it. */
-export function useEffective(namespace: string, asked: Asked | undefined) {
+export function useEffective(namespace: string, typed: Asked | undefined) {
+  const asked = useLater(typed, TYPING_MILLIS);
   return useQuery({
     queryKey: ["effective", namespace, asked],
     queryFn: ({ signal }) =>
@@ -27,23 +36,59 @@ export function useEffective(namespace: string, asked: Asked | undefined) {
       }),
     enabled: asked !== undefined && asked.app !== "",
     placeholderData: keepPreviousData,
-    meta: { watches: [`/config/${namespace}`] },
+    meta: { watches: watchesOf(namespace) },
   });
 }
 
-/** The applications, profiles and labels that the items of a namespace know. */
-export function useKnown(namespace: string) {
+/** The configuration as it would be with `appNamedLayers` enabled, and the keys that would change. */
+export function useAppNamedLayersPreview(namespace: string, typed: Asked) {
+  const { app, profile, labels } = useLater(typed, TYPING_MILLIS);
   return useQuery({
-    queryKey: ["effective", "known", namespace],
+    queryKey: ["effective", "preview", namespace, app, profile, labels],
+    queryFn: async ({ signal }) => {
+      const path = pathIn(namespace, `effective/${encodePath(app)}`);
+      const query = { profile, labels, diff: true };
+      const body = { appNamedLayers: true };
+      return (await call<Configuration>("POST", path, { query, body, signal })).data;
+    },
+    enabled: app !== "",
+    meta: { watches: watchesOf(namespace) },
+  });
+}
+
+export function enableAppNamedLayers(namespace: string) {
+  return call("PUT", `namespaces/${encodeURIComponent(namespace)}`, {
+    body: { appNamedLayers: true },
+  });
+}
+
+/** The applications of a namespace and their profiles. */
+export function useApplications(namespace: string) {
+  return useQuery({
+    queryKey: ["effective", "applications", namespace],
+    queryFn: ({ signal }) =>
+      get<Schemas["ApplicationList"]>(pathIn(namespace, "applications"), { signal }),
+    meta: { watches: watchesOf(namespace) },
+  });
+}
+
+/** The client labels that select a variant of some layer, such as `zone=a`. */
+export function useVariantLabels(namespace: string) {
+  return useQuery({
+    queryKey: ["effective", "labels", namespace],
     queryFn: async ({ signal }) => {
       const items = await getAll<Schemas["Item"]>(pathIn(namespace, "configs"), "items", {
         query: { search: "application" },
         signal,
         max: ITEMS_MAX,
       });
-      return knownOf(items.entries);
+      const labels = items.entries
+        .flatMap((item) => Object.entries(item.labels))
+        .filter(([name]) => name.startsWith(CONDITION))
+        .map(([name, value]) => `${name.slice(CONDITION.length)}=${value}`);
+      return [...new Set(labels)].sort();
     },
-    meta: { watches: [`/config/${namespace}`] },
+    meta: { watches: watchesOf(namespace) },
   });
 }
 
@@ -53,6 +98,6 @@ export function useKey(namespace: string, key: string) {
     queryKey: ["effective", "key", namespace, key],
     queryFn: ({ signal }) => get<Keys>(pathIn(namespace, "keys"), { query: { key }, signal }),
     enabled: key !== "",
-    meta: { watches: [`/config/${namespace}`] },
+    meta: { watches: watchesOf(namespace) },
   });
 }
