@@ -40,6 +40,10 @@ test("lists and filters clients and their watches", async () => {
   await expect.poll(() => page.getByRole("row", { name: /cart-/ }).count()).toBe(0);
   await page.getByText("Outdated only").click();
   await page.getByRole("heading", { name: "No matching clients" }).waitFor();
+
+  await visitor.go("/ns/shop/configs/checkout.yaml?tab=listeners");
+  await page.getByRole("row", { name: /cart-1 up to date release 1/ }).waitFor();
+  await visitor.inspect("item-listeners");
   visitor.expectNoComplaints();
 });
 

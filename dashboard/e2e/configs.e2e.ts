@@ -85,6 +85,47 @@ test("a namespace is created, described anew and deleted with all that is in it"
   visitor.expectNoComplaints();
 });
 
+test("frozen and review-required namespaces are marked", async () => {
+  const freeze = (from: string) => [{ from, until: "2091-01-01T00:00:00Z", reason: "stocktaking" }];
+  await fill("locked");
+  await stage.muster.call("PUT", "namespaces/locked", {
+    approvals: 2,
+    freezes: freeze("2020-01-01T00:00:00Z"),
+  });
+  await stage.muster.call("PUT", "namespaces/later", { freezes: freeze("2090-01-01T00:00:00Z") });
+  const visitor = await stage.visitor();
+  const { page } = visitor;
+  await visitor.go("/namespaces");
+  await page.getByRole("row", { name: /locked.*frozen.*review required/i }).waitFor();
+  expect(await page.getByRole("row", { name: /later/ }).textContent()).not.toMatch(
+    /frozen|review/i,
+  );
+
+  for (const [screen, name] of [
+    ["effective", "Effective"],
+    ["configs/application.yaml", "application.yaml"],
+    ["configs", "Configs"],
+  ] as const) {
+    await visitor.go(`/ns/locked/${screen}`);
+    await page.getByRole("heading", { level: 1, name }).waitFor();
+    await page
+      .getByRole("main")
+      .getByText(/^frozen$/i)
+      .waitFor();
+    await page
+      .getByRole("main")
+      .getByText(/^review required$/i)
+      .waitFor();
+  }
+  await page
+    .getByRole("main")
+    .getByTitle(/stocktaking/)
+    .waitFor();
+  expect(await page.getByRole("button", { name: "Import" }).count()).toBe(0);
+  await visitor.inspect("configs-frozen");
+  visitor.expectNoComplaints();
+});
+
 test("folders open where they are, and tell of their items", async () => {
   await fill("store");
   const visitor = await stage.visitor();
@@ -93,7 +134,7 @@ test("folders open where they are, and tell of their items", async () => {
   await page.getByRole("button", { name: "Folder checkout" }).click();
   await page.getByRole("button", { name: "Folder eu" }).click();
   await page
-    .getByRole("row", { name: /application-prod.yaml YAML 15 B .* by ann .*team-pay/ })
+    .getByRole("row", { name: /application-prod.yaml YAML 15 B 1 .* by ann .*team-pay/ })
     .waitFor();
   await page.getByRole("row", { name: /limits.json JSON/ }).waitFor();
   await visitor.inspect("configs-folders");

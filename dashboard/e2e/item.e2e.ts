@@ -229,7 +229,7 @@ test("a release that comes while one deletes the item is not deleted unseen", as
   visitor.expectNoComplaints();
 });
 
-test("a secret is created, and shown to who asks for it", async () => {
+test("a secret item is hidden until it is revealed", async () => {
   const visitor = await stage.visitor();
   const { page } = visitor;
   await visitor.go("/ns/shop/configs/db.properties?new=true");
@@ -245,6 +245,13 @@ test("a secret is created, and shown to who asks for it", async () => {
   expect(await page.getByText("hunter2").count()).toBe(0);
   await page.getByRole("button", { name: "Reveal" }).click();
   await page.getByText("hunter2").waitFor();
+
+  // The delete dialog shows the diff of a concurrent change.
+  await page.getByRole("tab", { name: "Details" }).click();
+  await page.getByRole("button", { name: "Delete item" }).click();
+  await stage.muster.call("PUT", "namespaces/shop/configs/db.properties", "password=hunter3");
+  await page.getByRole("dialog").getByRole("button", { name: "Reveal" }).click();
+  await page.getByText("hunter3").waitFor();
   visitor.expectNoComplaints();
 });
 
@@ -258,5 +265,19 @@ test("a new item gets its type and is created", async () => {
   await agree(page, "Create");
   await page.getByText("release 1").waitFor();
   expect(await published("pay/limits")).toEqual({ max: 5 });
+  visitor.expectNoComplaints();
+});
+
+test("a publish that breaks the effective configuration shows a warning", async () => {
+  const name = "broken/application.yaml";
+  const visitor = await stage.visitor();
+  const { page } = visitor;
+  await visitor.go(`/ns/shop/configs/${name}?new=true`);
+  await write(page, name, "muster.include: missing.yaml\n");
+  await page.keyboard.press("Control+s");
+  await agree(page, "Create");
+  const warning = page.getByRole("listitem").filter({ hasText: "Change applied with warnings" });
+  expect(await warning.textContent()).toContain("missing.yaml");
+  await visitor.inspect("item-warnings");
   visitor.expectNoComplaints();
 });

@@ -4,6 +4,7 @@ import { useParams } from "react-router";
 import { API } from "../api/http";
 import { pathIn } from "../api/namespaces";
 import { Find } from "../ui/Find";
+import { NamespaceStatus } from "../ui/NamespaceStatus";
 import { Screen } from "../ui/Page";
 import { useLater } from "../ui/useLater";
 import { useUrlState } from "../ui/useUrlState";
@@ -16,6 +17,7 @@ import { useListening } from "./listening";
 import { below, prefixOf } from "./names";
 import { NewItem } from "./NewItem";
 import { NoItems, useIsEmpty } from "./NoItems";
+import { useFolderActions } from "./permissions";
 import { CopyDialog } from "./transfer/CopyDialog";
 import { ImportDialog } from "./transfer/ImportDialog";
 
@@ -39,6 +41,7 @@ export function ConfigsPage() {
   const listening = useListening(namespace, prefixOf(folder));
   const followed = listening?.prefixes.get(prefixOf(folder));
   const isEmpty = useIsEmpty(namespace);
+  const { canCreate, canExport, canImport, canCopy } = useFolderActions(namespace, folder);
   const filter = {
     prefix: prefixOf(folder),
     search: useLater(search, TYPING_MILLIS),
@@ -55,28 +58,33 @@ export function ConfigsPage() {
       title={folder.slice(folder.lastIndexOf("/") + 1) || "Configs"}
       trail={trailOf(namespace, folder)}
       labels={
-        followed && (
-          <span className="muster-subtle">
-            {folder === "" ? "Namespace" : "Folder"} listeners: <Listeners line={followed} />
-          </span>
-        )
+        <>
+          <NamespaceStatus name={namespace} />{" "}
+          {followed && (
+            <span className="muster-subtle">
+              {folder === "" ? "Namespace" : "Folder"} listeners: <Listeners line={followed} />
+            </span>
+          )}
+        </>
       }
       actions={
         <div className="config-actions">
-          {!isEmpty && (
-            <>
-              <Button variant="link" component="a" href={exportOf(namespace, folder)} download>
-                Export
-              </Button>
-              <Button variant="link" onClick={open(CopyDialog)}>
-                Copy to…
-              </Button>
-            </>
+          {!isEmpty && canExport && (
+            <Button variant="link" component="a" href={exportOf(namespace, folder)} download>
+              Export
+            </Button>
           )}
-          <Button variant="secondary" onClick={open(ImportDialog)}>
-            Import
-          </Button>
-          <Button onClick={open(NewItem)}>New item</Button>
+          {!isEmpty && canCopy && (
+            <Button variant="link" onClick={open(CopyDialog)}>
+              Copy to…
+            </Button>
+          )}
+          {canImport && (
+            <Button variant="secondary" onClick={open(ImportDialog)}>
+              Import
+            </Button>
+          )}
+          {canCreate && <Button onClick={open(NewItem)}>New item</Button>}
         </div>
       }
     >

@@ -8,6 +8,8 @@ import { notify } from "../ui/notices";
 import { When } from "../ui/time";
 import { VirtualTable, type Column } from "../ui/VirtualTable";
 import { restore, useGone, type Gone } from "./api";
+import { useCanPublish } from "./permissions";
+import { useApprovals } from "./requests/api";
 
 /** What was deleted and is still kept: it can be had back. */
 export function DeletedItems({ namespace }: { namespace: string }) {
@@ -70,12 +72,17 @@ export function DeletedItems({ namespace }: { namespace: string }) {
 }
 
 function Restore({ namespace, gone }: { namespace: string; gone: Gone }) {
+  const canPublish = useCanPublish({ namespace, name: gone.name });
+  // The item's own page can restore it through a change request.
+  const isReviewed = useApprovals(namespace) > 0;
   const restoring = useMutation({
     mutationFn: () => restore(namespace, gone),
     onSuccess: () => notify(`Restored ${gone.name}`),
     onError: (problem) => notify(`Could not restore ${gone.name}: ${problem.message}`, "danger"),
   });
-  if (restoring.isSuccess) return <Link to={itemAddress(namespace, gone.name)}>View</Link>;
+  if (restoring.isSuccess || !canPublish || isReviewed) {
+    return <Link to={itemAddress(namespace, gone.name)}>View</Link>;
+  }
   return gone.restorable === undefined ? (
     <span className="muster-subtle">Not restorable</span>
   ) : (

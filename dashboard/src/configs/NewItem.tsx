@@ -5,6 +5,7 @@ import { itemAddress } from "../ui/addresses";
 import { FormDialog } from "../ui/FormDialog";
 import { Hint } from "../ui/Hint";
 import { faultOf, prefixOf } from "./names";
+import { useCanPublish } from "./permissions";
 
 /** Asks for the name of a new item, and leads to where its content is written. */
 export function NewItem({
@@ -19,7 +20,10 @@ export function NewItem({
   const [name, setName] = useState(prefixOf(folder));
   const navigate = useNavigate();
   const typed = name !== prefixOf(folder);
-  const fault = typed ? faultOf(name) : "";
+  const denied = useCanPublish({ namespace, name })
+    ? ""
+    : "You do not have permission to publish this item.";
+  const fault = typed ? faultOf(name) || denied : "";
   return (
     <FormDialog
       title="New item"

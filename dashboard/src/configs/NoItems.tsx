@@ -2,6 +2,7 @@ import { Button } from "@patternfly/react-core";
 import { useQuery } from "@tanstack/react-query";
 import { Teach } from "../ui/Teach";
 import { folderQuery } from "./api";
+import { useFolderActions } from "./permissions";
 
 /** Whether a namespace is known to have no items at all. */
 export function useIsEmpty(namespace: string): boolean {
@@ -17,6 +18,7 @@ export function NoItems({
   onNew: () => void;
   onImport: () => void;
 }) {
+  const { canCreate, canImport } = useFolderActions(namespace, "");
   return (
     <Teach
       title="No configuration yet"
@@ -27,10 +29,12 @@ export function NoItems({
         are notified when it changes.
       </p>
       <p className="config-begin">
-        <Button onClick={onNew}>Create item</Button>{" "}
-        <Button variant="secondary" onClick={onImport}>
-          Import from Nacos, Consul, Apollo or files
-        </Button>
+        {canCreate && <Button onClick={onNew}>Create item</Button>}{" "}
+        {canImport && (
+          <Button variant="secondary" onClick={onImport}>
+            Import from Nacos, Consul, Apollo or files
+          </Button>
+        )}
       </p>
     </Teach>
   );

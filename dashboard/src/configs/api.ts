@@ -11,6 +11,7 @@ import { pathIn } from "../api/namespaces";
 import { useLiveStream } from "../ui/live";
 import { AUTHOR } from "../ui/stored";
 import { withItem, type ItemPages } from "./pages";
+import { showWarnings } from "./warnings";
 
 export type { Item } from "./pages";
 export type Release = Schemas["ReleaseLine"];
@@ -192,9 +193,10 @@ export function useGone(namespace: string) {
 }
 
 /** Publishes the last content of a deleted item again, unless somebody else has by now. */
-export function restore(namespace: string, gone: Gone): Promise<unknown> {
-  return call("POST", pathIn(namespace, `history/${encodePath(gone.name)}`), {
+export async function restore(namespace: string, gone: Gone): Promise<void> {
+  const { data } = await call("POST", pathIn(namespace, `history/${encodePath(gone.name)}`), {
     query: { rollback: gone.restorable, author: AUTHOR.get(), message: "restored" },
     headers: { "If-Match": '"0"' },
   });
+  showWarnings(data);
 }

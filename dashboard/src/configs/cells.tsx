@@ -32,6 +32,11 @@ function Known({
   return about && children(about);
 }
 
+function ReleaseNumber({ namespace, entry }: { namespace: string; entry: Entry }) {
+  const newest = useNewest(namespace, entry.name, entry.revision, true).data;
+  return newest && whole(newest.release);
+}
+
 function LastChange({ namespace, entry }: { namespace: string; entry: Entry }) {
   const newest = useNewest(namespace, entry.name, entry.revision, true).data;
   const at = entry.item?.modified ?? newest?.at;
@@ -116,12 +121,12 @@ export function aboutColumns<T>(
         known(row, ({ size }) => <span title={counted(size, "byte")}>{bytes(size)}</span>),
     },
     {
-      name: "Revision",
+      name: "Release",
       width: "5.5rem",
       wideOnly: true,
       cell: (row) => {
         const entry = entryOf(row);
-        return entry && whole(entry.revision);
+        return entry && <ReleaseNumber namespace={namespace} entry={entry} />;
       },
     },
     {

@@ -3,8 +3,9 @@ import { useSyncExternalStore } from "react";
 
 interface Notice {
   readonly id: number;
-  readonly variant: "success" | "danger" | "info";
+  readonly variant: "success" | "warning" | "danger" | "info";
   readonly title: string;
+  readonly details: readonly string[];
 }
 
 const KEPT_MAX = 4;
@@ -18,8 +19,12 @@ function become(next: readonly Notice[]): void {
 }
 
 /** Says in a corner of the page what has happened. */
-export function notify(title: string, variant: Notice["variant"] = "success"): void {
-  become([...notices, { id: ++last, variant, title }].slice(-KEPT_MAX));
+export function notify(
+  title: string,
+  variant: Notice["variant"] = "success",
+  details: readonly string[] = [],
+): void {
+  become([...notices, { id: ++last, variant, title, details }].slice(-KEPT_MAX));
 }
 
 /** Where {@link notify} is seen; the page has one. */
@@ -39,7 +44,7 @@ export function Notices() {
           component="p"
           variant={notice.variant}
           title={notice.title}
-          timeout={notice.variant !== "danger"}
+          timeout={notice.variant === "success" || notice.variant === "info"}
           onTimeout={() => become(notices.filter((each) => each.id !== notice.id))}
           actionClose={
             <AlertActionCloseButton
@@ -47,7 +52,9 @@ export function Notices() {
               onClose={() => become(notices.filter((each) => each.id !== notice.id))}
             />
           }
-        />
+        >
+          {notice.details.length > 0 && notice.details.map((line) => <p key={line}>{line}</p>)}
+        </Alert>
       ))}
     </AlertGroup>
   );

@@ -9,6 +9,7 @@ import { useEffect, useState } from "react";
 import { Loaded } from "../../ui/Loaded";
 import { Teach } from "../../ui/Teach";
 import { useUrlState } from "../../ui/useUrlState";
+import { useCanPublish } from "../permissions";
 import { isThere, keyOf, pathOf, useContent, type ItemId, type Release } from "./api";
 import { useDraft } from "./drafts";
 import { Editing } from "./Editing";
@@ -25,7 +26,8 @@ export function ContentTab({ id, releases }: { id: ItemId; releases: readonly Re
     if (exists && isNew !== "") setNew("");
   }, [exists, isNew, setNew]);
   const draft = useDraft(keyOf(id));
-  if (!exists && isNew !== "true" && draft === undefined) {
+  const isCreating = useCanPublish(id) && isNew === "true";
+  if (!exists && !isCreating && draft === undefined) {
     return <Absent id={id} releases={releases} />;
   }
   return (
@@ -55,7 +57,8 @@ function Absent({ id, releases }: { id: ItemId; releases: readonly Release[] }) 
   const [restoring, setRestoring] = useState(false);
   const deletion = releases[0];
   const restorable = releases.find(isThere);
-  const create = (
+  const canPublish = useCanPublish(id);
+  const create = canPublish && (
     <Button variant={restorable ? "secondary" : "primary"} onClick={() => setNew("true")}>
       {deletion ? "Recreate item" : "Create item"}
     </Button>
@@ -81,7 +84,7 @@ function Absent({ id, releases }: { id: ItemId; releases: readonly Release[] }) 
       </EmptyStateBody>
       <EmptyStateFooter>
         <EmptyStateActions>
-          {restorable && (
+          {canPublish && restorable && (
             <Button onClick={() => setRestoring(true)}>Restore release {restorable.release}</Button>
           )}
           {create}

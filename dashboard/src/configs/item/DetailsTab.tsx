@@ -14,6 +14,7 @@ import { notify } from "../../ui/notices";
 import { bytes, whole } from "../../ui/numbers";
 import { When } from "../../ui/time";
 import { useUrlState } from "../../ui/useUrlState";
+import { useCanPublish } from "../permissions";
 import { useApprovals } from "../requests/api";
 import { useAsk } from "../requests/useAsk";
 import { useDifference, useWrites, type ItemId, type Release } from "./api";
@@ -21,6 +22,7 @@ import { ChangedKeys } from "./ChangedKeys";
 import { Followers } from "./Followers";
 import { MetadataForm } from "./MetadataForm";
 import { SchemasCard } from "./SchemasCard";
+import { Secret } from "./Secret";
 import { Named } from "./Told";
 
 /** Whose item this is, what it must satisfy, and its end. */
@@ -37,12 +39,13 @@ export function DetailsTab({
   const [, setTab] = useUrlState("tab", "content");
   const [deleting, setDeleting] = useState(false);
   const ask = useAsk(id);
+  const canPublish = useCanPublish(id);
   const isReviewed = useApprovals(id.namespace) > 0;
   const facts: readonly (readonly [string, ReactNode])[] = [
     ["Type", newest.contentType],
     ["Size", bytes(newest.size)],
     ["Release", whole(newest.release)],
-    ["Revision", whole(newest.revision)],
+    ["ETag", <code key="etag">"{newest.revision}"</code>],
     ["Last modified", <When key="at" at={newest.at} />],
   ];
   return (
@@ -65,11 +68,13 @@ export function DetailsTab({
             ))}
           </DescriptionList>
         </CardBody>
-        <CardBody>
-          <Button variant="secondary" isDanger onClick={() => setDeleting(true)}>
-            Delete item
-          </Button>
-        </CardBody>
+        {canPublish && (
+          <CardBody>
+            <Button variant="secondary" isDanger onClick={() => setDeleting(true)}>
+              Delete item
+            </Button>
+          </CardBody>
+        )}
       </Card>
       <SchemasCard id={id} />
       {deleting && (
@@ -111,7 +116,9 @@ function Newer({ id, seen, newest }: { id: ItemId; seen: Release | undefined; ne
   return (
     <>
       <Named release={newest} />
-      <ChangedKeys keys={difference.data?.keys} />
+      <Secret id={id} isSecret={seen?.secret === true || newest.secret === true}>
+        <ChangedKeys keys={difference.data?.keys} />
+      </Secret>
     </>
   );
 }

@@ -12,6 +12,7 @@ import type { CodeHandle } from "../../ui/code/CodeEditor";
 import { bytes, counted } from "../../ui/numbers";
 import { useLater } from "../../ui/useLater";
 import { useSaveKey } from "../../ui/useSaveKey";
+import { useCanPublish } from "../permissions";
 import { isSame, keyOf, useWhatWouldChange, type ItemId, type Problem, type Release } from "./api";
 import type { Content } from "./content";
 import { DRAFTS, says, useDraft, type Draft } from "./drafts";
@@ -49,6 +50,7 @@ export function Editing({
   published: Content & { readonly text: string };
 }) {
   const key = keyOf(id);
+  const canPublish = useCanPublish(id);
   const draft = useOpenDraft(key, published);
   const checked = useWhatWouldChange(id, useLater(draft, TYPING_MILLIS));
   /** The version of the draft that is looked over. */
@@ -78,7 +80,7 @@ export function Editing({
   };
   const open = merging !== undefined || (draft !== undefined && publishing === draft.version);
   useSaveKey(() => {
-    if (!open) publish();
+    if (canPublish && !open) publish();
   });
 
   return (
@@ -118,11 +120,15 @@ export function Editing({
             <Download id={id} />
           </span>
         )}
-        <Button isDisabled={draft === undefined} onClick={publish}>
-          {exists ? "Publish" : "Create"} <kbd className="item-key muster-wide">Ctrl S</kbd>
-        </Button>
+        {canPublish ? (
+          <Button isDisabled={draft === undefined} onClick={publish}>
+            {exists ? "Publish" : "Create"} <kbd className="item-key muster-wide">Ctrl S</kbd>
+          </Button>
+        ) : (
+          <Label>read-only</Label>
+        )}
       </div>
-      {overtaken && !open && newest && (
+      {canPublish && overtaken && !open && newest && (
         <Alert
           isInline
           component="p"
@@ -142,7 +148,7 @@ export function Editing({
           language={language}
           value={draft?.text ?? published.text}
           marks={problems}
-          onChange={(text) => write(text, contentType)}
+          {...(canPublish && { onChange: (text: string) => write(text, contentType) })}
         />
       </div>
       <Problems

@@ -140,7 +140,7 @@ function Whom({
         isRequired={isRequired}
         autoComplete="off"
         spellCheck={false}
-        placeholder={example}
+        placeholder={`e.g. ${example}`}
         value={value}
         validated={refused === undefined ? "default" : "error"}
         onChange={(_, text) => onChange(text)}

@@ -39,7 +39,7 @@ export function Given({ id }: { id: ItemId }) {
               id={`${field}-${name}`}
               autoComplete="off"
               spellCheck={false}
-              placeholder={example}
+              placeholder={`e.g. ${example}`}
               value={value}
               validated={misread === name ? "error" : "default"}
               onChange={onChange}

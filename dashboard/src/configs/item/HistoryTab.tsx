@@ -2,6 +2,7 @@ import { Button, FormSelect, FormSelectOption, Label } from "@patternfly/react-c
 import { useState } from "react";
 import { When } from "../../ui/time";
 import { useUrlState } from "../../ui/useUrlState";
+import { useCanPublish } from "../permissions";
 import { isThere, type ItemId, type Release } from "./api";
 import { Comparison } from "./Comparison";
 import { RollBackDialog } from "./RollBackDialog";
@@ -12,6 +13,7 @@ export function HistoryTab({ id, releases }: { id: ItemId; releases: readonly Re
   const [fromName, setFrom] = useUrlState("from");
   const [toName, setTo] = useUrlState("to");
   const [target, setTarget] = useState<Release>();
+  const canPublish = useCanPublish(id);
   const newest = releases[0];
   const to = releases.find(({ release }) => String(release) === toName) ?? newest;
   if (newest === undefined || to === undefined) return null;
@@ -44,7 +46,7 @@ export function HistoryTab({ id, releases }: { id: ItemId; releases: readonly Re
           <span aria-hidden>→</span>
           <Pick label="To" releases={releases} chosen={to} onChoose={setTo} />
           <span className="muster-spring" />
-          {isThere(back) && back !== newest && (
+          {canPublish && isThere(back) && back !== newest && (
             <Button variant="secondary" onClick={() => setTarget(back)}>
               {isThere(newest) ? "Roll back to" : "Restore"} release {back.release}
             </Button>

@@ -3,6 +3,7 @@ import { useEffect, type ReactNode } from "react";
 import { useParams } from "react-router";
 import { inSight } from "../../ui/inSight";
 import { Loaded } from "../../ui/Loaded";
+import { NamespaceStatus } from "../../ui/NamespaceStatus";
 import { notify } from "../../ui/notices";
 import { whole } from "../../ui/numbers";
 import { Screen } from "../../ui/Page";
@@ -44,7 +45,12 @@ function Item({ id }: { id: ItemId }) {
     <Screen
       title={id.name}
       trail={trailOf(id)}
-      labels={newest && <State newest={newest} name={id.name} />}
+      labels={
+        <span className="item-state">
+          <NamespaceStatus name={id.namespace} />
+          {newest && <State newest={newest} name={id.name} />}
+        </span>
+      }
     >
       <Loaded query={releases}>{(all) => <ItemTabs id={id} releases={all} />}</Loaded>
     </Screen>
@@ -63,7 +69,7 @@ function trailOf({ namespace, name }: ItemId): [string, string][] {
 function State({ newest, name }: { newest: Release; name: string }) {
   const format = formatOf(newest.contentType, name)?.name ?? newest.contentType;
   return (
-    <span className="item-state">
+    <>
       {isThere(newest) ? <Label isCompact>{format}</Label> : <Label color="red">deleted</Label>}
       {newest.secret && (
         <Label isCompact color="purple">
@@ -73,7 +79,7 @@ function State({ newest, name }: { newest: Release; name: string }) {
       <span className="muster-subtle">
         release {whole(newest.release)}, <Told release={newest} />
       </span>
-    </span>
+    </>
   );
 }
 

@@ -11,6 +11,7 @@ import { useMutation } from "@tanstack/react-query";
 import { useId, useState } from "react";
 import { ProblemAlert } from "../../ui/Loaded";
 import { notify } from "../../ui/notices";
+import { useCanPublish } from "../permissions";
 import { useApprovals } from "../requests/api";
 import { useAskForRelease } from "../requests/useAsk";
 import { useWrites, type ItemId, type Release } from "./api";
@@ -38,6 +39,7 @@ export function MetadataForm({ id, newest }: { id: ItemId; newest: Release }) {
   const isReviewed = useApprovals(id.namespace) > 0;
   const [typed, setTyped] = useState<Partial<Record<Field, Typed>>>({});
   const field = useId();
+  const canPublish = useCanPublish(id);
   const known: Record<Field, string> = {
     owner: newest.owner,
     description: newest.description,
@@ -73,7 +75,7 @@ export function MetadataForm({ id, newest }: { id: ItemId; newest: Release }) {
           <TextInput
             id={`${field}-${key}`}
             value={textOf(key)}
-            placeholder={example}
+            {...(canPublish ? { placeholder: example } : { readOnlyVariant: "default" })}
             onChange={(_, text) =>
               setTyped((before) => ({
                 ...before,
@@ -85,16 +87,18 @@ export function MetadataForm({ id, newest }: { id: ItemId; newest: Release }) {
         </FormGroup>
       ))}
       {saving.isError && <ProblemAlert problem={saving.error} />}
-      <div className="item-bar">
-        <Button type="submit" isDisabled={!changed} isLoading={saving.isPending}>
-          {isReviewed ? "Request change" : "Save"}
-        </Button>
-        {changed && (
-          <Button variant="link" onClick={() => setTyped({})}>
-            Reset
+      {canPublish && (
+        <div className="item-bar">
+          <Button type="submit" isDisabled={!changed} isLoading={saving.isPending}>
+            {isReviewed ? "Request change" : "Save"}
           </Button>
-        )}
-      </div>
+          {changed && (
+            <Button variant="link" onClick={() => setTyped({})}>
+              Reset
+            </Button>
+          )}
+        </div>
+      )}
     </Form>
   );
 }

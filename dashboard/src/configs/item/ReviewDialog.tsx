@@ -10,8 +10,9 @@ import {
 } from "@patternfly/react-core";
 import { useMutation } from "@tanstack/react-query";
 import { useId, useState, type ReactNode } from "react";
+import { AuthorField } from "../../ui/AuthorField";
 import { ProblemAlert } from "../../ui/Loaded";
-import { AUTHOR, useStored } from "../../ui/stored";
+import { AUTHOR } from "../../ui/stored";
 import { useSaveKey } from "../../ui/useSaveKey";
 
 /** Shows what is about to be done, asks why, and does it. Ctrl+S agrees. */
@@ -38,9 +39,8 @@ export function ReviewDialog({
   /** What changes. */
   children: ReactNode;
 }) {
-  const author = useStored(AUTHOR);
-  // It stays while one types.
-  const [asked] = useState(author === "");
+  // Decided once, so that the field does not disappear at the first keystroke.
+  const [needsAuthor] = useState(AUTHOR.get() === "");
   const field = useId();
   const doing = useMutation({ mutationFn: onConfirm });
   const confirm = () => {
@@ -70,16 +70,7 @@ export function ReviewDialog({
               onChange={(_, value) => onMessage(value)}
             />
           </FormGroup>
-          {asked && (
-            <FormGroup label="Your name" fieldId={`${field}-name`}>
-              <TextInput
-                id={`${field}-name`}
-                value={author}
-                maxLength={64}
-                onChange={(_, value) => AUTHOR.set(value)}
-              />
-            </FormGroup>
-          )}
+          {needsAuthor && <AuthorField />}
           {/* Enter sends a form of several fields only if it has such a button. */}
           <button type="submit" hidden />
         </Form>

@@ -6,6 +6,8 @@ import { notify } from "../../ui/notices";
 import { counted, whole } from "../../ui/numbers";
 import { When } from "../../ui/time";
 import { languageOf } from "../formats";
+import { useCanPublish } from "../permissions";
+import { useApprovals } from "../requests/api";
 import { namedOf, RolloutState } from "../RolloutState";
 import { useContent, type ItemId, type Release } from "./api";
 import { Given } from "./Given";
@@ -16,16 +18,20 @@ import { useFailures, useRolloutWrites, type Rollout } from "./rollout";
 export function RolloutTab({ id, newest, known }: { id: ItemId; newest: Release; known: Rollout }) {
   const { rollout, applied, failed } = known;
   const { change, drop } = useRolloutWrites(id);
+  const canPublish = useCanPublish(id);
+  // Approvals cover the planned steps, so a reviewed rollout cannot be promoted early.
+  const isReviewed = useApprovals(id.namespace) > 0;
   const doing = useMutation({ mutationFn: (work: () => Promise<void>) => work() });
   const button = (
     text: string,
     variant: "primary" | "secondary" | "link",
     work: () => Promise<void>,
-  ) => (
-    <Button variant={variant} isDisabled={doing.isPending} onClick={() => doing.mutate(work)}>
-      {text}
-    </Button>
-  );
+  ) =>
+    canPublish && (
+      <Button variant={variant} isDisabled={doing.isPending} onClick={() => doing.mutate(work)}>
+        {text}
+      </Button>
+    );
   const isRunning = rollout.state === "running";
   const isHalted = rollout.state === "halted";
   return (
@@ -44,10 +50,11 @@ export function RolloutTab({ id, newest, known }: { id: ItemId; newest: Release;
         {button(isRunning ? "Pause" : isHalted ? "Retry" : "Resume", "secondary", () =>
           change({ state: isRunning ? "paused" : "running" }),
         )}
-        {button("Promote", isHalted ? "link" : "primary", async () => {
-          await change({ promote: true });
-          notify(`Published ${id.name}`);
-        })}
+        {!isReviewed &&
+          button("Promote", isHalted ? "link" : "primary", async () => {
+            await change({ promote: true });
+            notify(`Published ${id.name}`);
+          })}
       </div>
       {rollout.message !== "" && <p className="muster-message">{rollout.message}</p>}
       {doing.isError && <ProblemAlert problem={doing.error} />}

@@ -12,6 +12,7 @@ import {
 } from "@patternfly/react-core";
 import { useMutation } from "@tanstack/react-query";
 import { useId, useState } from "react";
+import { resourceIn, usePermissions } from "../../api/permissions";
 import { Code } from "../../ui/code/Code";
 import { Loaded, ProblemAlert } from "../../ui/Loaded";
 import { notify } from "../../ui/notices";
@@ -51,9 +52,14 @@ export function SchemaDialog({
 }) {
   const kept = useSchema(id.namespace, schema);
   const { put, remove } = useSchemaWrites(id.namespace);
+  const { can } = usePermissions();
+  const canEdit = (target: string) => can("publish", resourceIn(id.namespace, "configs", target));
+  const isEditable = schema === undefined || canEdit(schema.target);
   const targets = schema
     ? [schema]
-    : targetsOf(id.name).filter(({ target }) => !taken.some((each) => each.target === target));
+    : targetsOf(id.name).filter(
+        ({ target }) => canEdit(target) && !taken.some((each) => each.target === target),
+      );
   const [chosen, setChosen] = useState(0);
   const [typed, setTyped] = useState<string>();
   const [tolerant, setTolerant] = useState(false);
@@ -108,7 +114,14 @@ export function SchemaDialog({
           </Form>
         )}
         <Loaded query={kept}>
-          {() => <Code label="Schema" language="json" value={text} onChange={setTyped} />}
+          {() => (
+            <Code
+              label="Schema"
+              language="json"
+              value={text}
+              {...(isEditable && { onChange: setTyped })}
+            />
+          )}
         </Loaded>
         {saving.isError && <ProblemAlert problem={saving.error} />}
         {violations.length > 0 && (
@@ -131,14 +144,16 @@ export function SchemaDialog({
         {deleting.isError && <ProblemAlert problem={deleting.error} />}
       </ModalBody>
       <ModalFooter>
-        <Button
-          isDisabled={target === undefined || (schema !== undefined && typed === undefined)}
-          isLoading={saving.isPending}
-          onClick={() => saving.mutate()}
-        >
-          Save
-        </Button>
-        {schema && (
+        {isEditable && (
+          <Button
+            isDisabled={target === undefined || (schema !== undefined && typed === undefined)}
+            isLoading={saving.isPending}
+            onClick={() => saving.mutate()}
+          >
+            Save
+          </Button>
+        )}
+        {isEditable && schema && (
           <Button variant="secondary" isDanger onClick={() => deleting.mutate()}>
             Delete
           </Button>

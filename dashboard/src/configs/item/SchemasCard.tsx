@@ -3,6 +3,7 @@ import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
 import { useState } from "react";
 import { Loaded } from "../../ui/Loaded";
 import { When } from "../../ui/time";
+import { useCanPublish } from "../permissions";
 import type { ItemId } from "./api";
 import { SchemaDialog } from "./SchemaDialog";
 import { scopeText, useSchemas, type SchemaLine } from "./schemas";
@@ -10,12 +11,13 @@ import { scopeText, useSchemas, type SchemaLine } from "./schemas";
 /** The schemas that are enforced whenever the item is published. */
 export function SchemasCard({ id }: { id: ItemId }) {
   const schemas = useSchemas(id);
+  const canPublish = useCanPublish(id);
   const [open, setOpen] = useState<SchemaLine | "new">();
   return (
     <Card isCompact className="item-schemas">
       <CardHeader
         actions={{
-          actions: (
+          actions: canPublish && (
             <Button variant="secondary" size="sm" onClick={() => setOpen("new")}>
               Add schema
             </Button>

@@ -16,6 +16,7 @@ import {
   type Schemas,
 } from "../../api/http";
 import { AUTHOR } from "../../ui/stored";
+import { showWarnings } from "../warnings";
 import { decode, EDITED_MAX, encode, NOTHING, type Content } from "./content";
 import type { Draft } from "./drafts";
 
@@ -163,8 +164,12 @@ export function useWrites(id: ItemId) {
     options: Options,
   ): Promise<Schemas["ItemWritten"]> => {
     const query = { author: AUTHOR.get(), ...options.query };
-    return (await call<Schemas["ItemWritten"]>(method, pathOf(what, id), { ...options, query }))
-      .data;
+    const { data } = await call<Schemas["ItemWritten"]>(method, pathOf(what, id), {
+      ...options,
+      query,
+    });
+    showWarnings(data);
+    return data;
   };
   const readReleases = () => client.invalidateQueries({ queryKey: releasesOf(id).queryKey });
   const writeAndRead = async (...parameters: Parameters<typeof write>) => {

@@ -39,14 +39,15 @@ export function useReports(id: ItemId, { revision, only }: ReportFilter) {
   });
 }
 
-/** What people call a revision that clients have. */
+/** Names a delivered revision in terms of releases, so that a list uses one numbering only. */
 export function nameOf(
   revision: number,
   { ofRollout }: Pick<ReportPage, "ofRollout">,
   releases: readonly Release[],
 ): string {
-  if (revision === ofRollout) return "new content";
-  const release = releases.find((each) => each.revision === revision);
-  // That of a rollout that is over, or so old that the history has lost it.
-  return release === undefined ? `revision ${revision}` : `release ${release.release}`;
+  if (revision === ofRollout) return "canary";
+  const base = releases.find((each) => each.revision <= revision);
+  if (base === undefined) return `before release ${releases.at(-1)?.release ?? 1}`;
+  // Only canaries have revisions between those of releases.
+  return `${base.revision === revision ? "" : "canary after "}release ${base.release}`;
 }

@@ -13,8 +13,8 @@ test.each<[Audience["by"], Record<string, string>, "value" | "where" | undefined
   ["steps", { field: "changes[0].content" }, undefined],
   ["steps", { limit: "request.bytes" }, undefined],
   ["steps", {}, undefined],
-])("by %s, a problem with %o is told at the %s", (by, body, of) => {
-  const problem = new ApiProblem(400, "", "the field 'a.b' cannot be read", body);
+])("by %s, a problem with %o is shown at the %s field", (by, body, of) => {
+  const problem = new ApiProblem(400, "", "Invalid value.", body);
   const refusal = refusalOf(problem, { by, value: "", where: "" });
-  expect(refusal).toEqual(of && { of, why: "cannot be read" });
+  expect(refusal).toEqual(of && { of, why: "Invalid value." });
 });

@@ -1,6 +1,7 @@
 import { queryOptions, useQuery, useQueryClient } from "@tanstack/react-query";
 import { ApiProblem, call, get, type Options, type Schemas } from "../../api/http";
 import { AUTHOR } from "../../ui/stored";
+import { showWarnings } from "../warnings";
 import { pathOf, segmentOf, type ItemId } from "./api";
 import { encode } from "./content";
 import type { Draft } from "./drafts";
@@ -35,8 +36,7 @@ export function refusalOf(problem: unknown, { by }: Audience): Refusal | undefin
   if (name !== by && name !== "where" && !named.includes("rollout.")) return undefined;
   return {
     of: name === "where" && by !== "where" ? "where" : "value",
-    // It is told at the field, which has another name here.
-    why: problem.message.replace(/^the (?:field|parameter) '[^']*' /i, ""),
+    why: problem.message,
   };
 }
 
@@ -120,7 +120,8 @@ export function useFailures(id: ItemId, { failed, rollout }: Rollout) {
 export function useRolloutWrites(id: ItemId) {
   const client = useQueryClient();
   const write = async (method: "PUT" | "POST" | "DELETE", options: Options) => {
-    await call(method, pathOf("rollouts", id), options);
+    const { data } = await call(method, pathOf("rollouts", id), options);
+    showWarnings(data);
     await client.invalidateQueries({ queryKey: rolloutOf(id).queryKey });
   };
   return {

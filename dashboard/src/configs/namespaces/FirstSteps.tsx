@@ -3,6 +3,7 @@ import CheckCircleIcon from "@patternfly/react-icons/dist/esm/icons/check-circle
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState, type ReactNode } from "react";
 import { Link } from "react-router";
+import { resourceIn, usePermissions } from "../../api/permissions";
 import { ProblemAlert } from "../../ui/Loaded";
 import { CurlLine } from "../../ui/Teach";
 import { INSTANCE, publishSample, registerSample, SAMPLE, saveNamespace } from "./api";
@@ -18,6 +19,7 @@ export function FirstSteps({
 }) {
   const [name, setName] = useState(namespace || "shop");
   const client = useQueryClient();
+  const { can } = usePermissions();
   const path = `$api/namespaces/${encodeURIComponent(namespace || name)}`;
   const home = `/ns/${encodeURIComponent(namespace)}`;
   return (
@@ -38,7 +40,7 @@ export function FirstSteps({
           await client.invalidateQueries({ queryKey: ["namespaces"] });
         }}
         isDone={namespace !== ""}
-        isReady={name !== ""}
+        isReady={name !== "" && can("admin", resourceIn(name))}
         curl={`curl -X PUT ${path}`}
         result={<Link to={`${home}/configs`}>{namespace}</Link>}
         field={
@@ -56,7 +58,7 @@ export function FirstSteps({
         title="Publish a configuration"
         action="Publish"
         does={() => publishSample(namespace)}
-        isReady={namespace !== ""}
+        isReady={namespace !== "" && can("publish", resourceIn(namespace, "configs", SAMPLE.item))}
         curl={`curl -X PUT ${path}/configs/${SAMPLE.item} --data-binary '${SAMPLE.content.trim()}'`}
         result={<Link to={`${home}/configs/${SAMPLE.item}`}>{SAMPLE.item}</Link>}
       >
@@ -67,7 +69,7 @@ export function FirstSteps({
         title="Register an instance"
         action="Register"
         does={() => registerSample(namespace)}
-        isReady={namespace !== ""}
+        isReady={namespace !== "" && can("register", resourceIn(namespace, "services", "cart"))}
         curl={`curl -X PUT ${path}/services/cart/instances/cart-1 -H 'Content-Type: application/json' -d '${JSON.stringify(INSTANCE)}'`}
         result={<Link to={`${home}/services`}>view services</Link>}
       >

@@ -1,6 +1,13 @@
-import { FormFieldGroup, FormFieldGroupHeader, FormGroup, TextInput } from "@patternfly/react-core";
+import {
+  Checkbox,
+  FormFieldGroup,
+  FormFieldGroupHeader,
+  FormGroup,
+  TextInput,
+} from "@patternfly/react-core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
+import { resourceIn, useCan } from "../../api/permissions";
 import { FormDialog } from "../../ui/FormDialog";
 import { NameField } from "../../ui/NameField";
 import { notify } from "../../ui/notices";
@@ -27,6 +34,9 @@ export function NamespaceForm({
   const [approvals, setApprovals] = useState(String(namespace?.approvals ?? 0));
   const [known] = useState(() => windowsOf(namespace?.freezes ?? []));
   const [freezes, setFreezes] = useState(known);
+  const hadAppNamedLayers = namespace?.appNamedLayers ?? true;
+  const [appNamedLayers, setAppNamedLayers] = useState(hadAppNamedLayers);
+  const isAdmin = useCan("admin", resourceIn(name));
   const client = useQueryClient();
   const saving = useMutation({
     mutationFn: () =>
@@ -41,6 +51,7 @@ export function NamespaceForm({
         approvals:
           Number(approvals) === (namespace?.approvals ?? 0) ? undefined : Number(approvals),
         freezes: freezes === known ? undefined : freezesOf(freezes),
+        appNamedLayers: appNamedLayers === hadAppNamedLayers ? undefined : appNamedLayers,
       }),
     onSuccess: () => {
       notify(`${namespace === undefined ? "Created" : "Updated"} namespace ${name}`);
@@ -57,13 +68,21 @@ export function NamespaceForm({
     <FormDialog
       title={namespace === undefined ? "New namespace" : `Edit ${namespace.name}`}
       action={namespace === undefined ? "Create" : "Save"}
-      isReady={name !== "" && /^\d+$/.test(approvals) && freezes.every(isWhole)}
+      isReady={name !== "" && isAdmin && /^\d+$/.test(approvals) && freezes.every(isWhole)}
       doing={saving}
       onSubmit={saving.mutate}
       onClose={onClose}
     >
       {namespace === undefined && (
-        <NameField id="namespace-name" placeholder="shop" value={name} onChange={setName} />
+        <NameField
+          id="namespace-name"
+          placeholder="shop"
+          value={name}
+          fault={
+            name === "" || isAdmin ? "" : "You do not have permission to create this namespace."
+          }
+          onChange={setName}
+        />
       )}
       <FormGroup label="Description" fieldId="namespace-description">
         <TextInput
@@ -72,6 +91,13 @@ export function NamespaceForm({
           onChange={(_, value) => setDescription(value)}
         />
       </FormGroup>
+      <Checkbox
+        id="app-named-layers"
+        label="Application-named layers"
+        description="Merge root files such as {app}.yml and {app}-{profile}.yml into the effective configuration. Preview the result on the Effective page before enabling this for running applications."
+        isChecked={appNamedLayers}
+        onChange={(_, checked) => setAppNamedLayers(checked)}
+      />
       <FormFieldGroup
         header={<FormFieldGroupHeader titleText={{ text: "History", id: "namespace-history" }} />}
       >

@@ -1,8 +1,10 @@
 import { Button } from "@patternfly/react-core";
 import { useMemo, useState } from "react";
 import { Link } from "react-router";
+import { resourceIn, useCan, usePermissions } from "../../api/permissions";
 import { Find } from "../../ui/Find";
 import { Loaded } from "../../ui/Loaded";
+import { NamespaceLabels } from "../../ui/NamespaceLabels";
 import { counted, whole } from "../../ui/numbers";
 import { Screen } from "../../ui/Page";
 import { RowActions } from "../../ui/RowActions";
@@ -25,12 +27,14 @@ export function NamespacesPage() {
   const [steps, setSteps] = useUrlState("first");
   const [doing, setDoing] = useState<Doing>();
   const namespaces = useCountedNamespaces();
-  const isFirst = namespaces.data?.length === 0 || steps !== "";
+  const canCreate = usePermissions().canWithin("admin", "/namespaces");
+  const isFirst = canCreate && (namespaces.data?.length === 0 || steps !== "");
   const close = () => setDoing(undefined);
   return (
     <Screen
       title="Namespaces"
       actions={
+        canCreate &&
         !isFirst && <Button onClick={() => setDoing({ what: "create" })}>New namespace</Button>
       }
     >
@@ -52,6 +56,25 @@ export function NamespacesPage() {
       {doing?.what === "edit" && <NamespaceForm namespace={doing.namespace} onClose={close} />}
       {doing?.what === "delete" && <DeleteNamespace name={doing.namespace.name} onClose={close} />}
     </Screen>
+  );
+}
+
+function Actions({
+  namespace,
+  onDo,
+}: {
+  namespace: CountedNamespace;
+  onDo: (doing: Doing) => void;
+}) {
+  const isAdmin = useCan("admin", resourceIn(namespace.name));
+  return (
+    isAdmin && (
+      <RowActions
+        name={namespace.name}
+        onEdit={() => onDo({ what: "edit", namespace })}
+        onDelete={() => onDo({ what: "delete", namespace })}
+      />
+    )
   );
 }
 
@@ -84,6 +107,12 @@ function Namespaces({
         cell: ({ description }) => <span title={description}>{description}</span>,
       },
       {
+        name: "Status",
+        width: "13rem",
+        wideOnly: true,
+        cell: (namespace) => <NamespaceLabels namespace={namespace} />,
+      },
+      {
         name: "Items",
         width: "6rem",
         cell: (namespace) => <Link to={path(namespace, "configs")}>{whole(namespace.items)}</Link>,
@@ -98,7 +127,7 @@ function Namespaces({
       },
       {
         name: "Retention",
-        width: "minmax(8rem, 15rem)",
+        width: "minmax(7rem, 11rem)",
         wideOnly: true,
         cell: ({ history }) =>
           `${counted(history.releasesMax, "release")}${history.days === null ? "" : `, ${counted(history.days, "day")}`}`,
@@ -112,13 +141,7 @@ function Namespaces({
       {
         name: "Actions",
         width: "8.5rem",
-        cell: (namespace) => (
-          <RowActions
-            name={namespace.name}
-            onEdit={() => onDo({ what: "edit", namespace })}
-            onDelete={() => onDo({ what: "delete", namespace })}
-          />
-        ),
+        cell: (namespace) => <Actions namespace={namespace} onDo={onDo} />,
       },
     ];
   }, [onDo]);

@@ -1,0 +1,26 @@
+import { useNamespaces } from "../api/namespaces";
+import { resourceIn, useCan, usePermissions } from "../api/permissions";
+import type { ItemId } from "./item/api";
+import { useApprovals } from "./requests/api";
+
+/** Whether the user may change the item, directly or through a change request. */
+export function useCanPublish({ namespace, name }: ItemId): boolean {
+  return useCan("publish", resourceIn(namespace, "configs", name));
+}
+
+/** The actions to offer on a folder of items. */
+export function useFolderActions(namespace: string, folder: string) {
+  const { can, canWithin } = usePermissions();
+  const namespaces = useNamespaces().data ?? [];
+  const isReviewed = useApprovals(namespace) > 0;
+  // Transfers need permission on all items of a namespace, even for one folder.
+  const canRead = (name: string) => can("read", resourceIn(name, "configs"));
+  const canWrite = (name: string) => canRead(name) && can("publish", resourceIn(name, "configs"));
+  return {
+    canCreate: canWithin("publish", resourceIn(namespace, "configs", folder)),
+    canExport: canRead(namespace),
+    canImport: canWrite(namespace) && !isReviewed,
+    canCopy:
+      canRead(namespace) && namespaces.some(({ name }) => name !== namespace && canWrite(name)),
+  };
+}
