@@ -433,7 +433,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists the hosts that are maintained; long-polls */
+        /** Lists hosts in maintenance; long poll */
         get: operations["listHosts"];
         put?: never;
         post?: never;
@@ -451,10 +451,10 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Takes all instances at an address out of traffic, and who registers there later */
+        /** Starts maintenance: current and future instances on the host get no traffic */
         put: operations["beginMaintenance"];
         post?: never;
-        /** Brings them back into traffic */
+        /** Ends maintenance of a host */
         delete: operations["endMaintenance"];
         options?: never;
         head?: never;
@@ -468,7 +468,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists namespaces; long-polls */
+        /** List namespaces */
         get: operations["listNamespaces"];
         put?: never;
         post?: never;
@@ -485,13 +485,33 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows a namespace; long-polls */
+        /** Get a namespace */
         get: operations["getNamespace"];
-        /** Creates a namespace, or describes it anew; how much it may hold and keep */
+        /** Create a namespace or update its settings */
         put: operations["putNamespace"];
         post?: never;
-        /** Deletes a namespace */
+        /** Delete a namespace */
         delete: operations["deleteNamespace"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/namespaces/{namespace}/applications": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List applications with their profiles and items
+         * @description Applications are inferred from item names. Supports long polling.
+         */
+        get: operations["listApplications"];
+        put?: never;
+        post?: never;
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -597,8 +617,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Lists or searches items; long-polls; streams changes
-         * @description A page with contents ends early rather than hold more than 4 MiB of them, and a search after looking at 10,000 items or, for contents, 8 MiB: follow `next`, also of a page that is empty. With `Accept: text/event-stream`, a stream of `put` and `delete` events from the revision `from` (or `Last-Event-ID`) on.
+         * List, search or watch items
+         * @description A page ends early at 4 MiB of content, and a search after scanning 10,000 items or 8 MiB of content. Follow `next` even if a page is empty. With `Accept: text/event-stream`, streams `put` and `delete` events after the revision in `from` or `Last-Event-ID`.
          */
         get: operations["listConfigs"];
         put?: never;
@@ -617,20 +637,20 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Reads an item; HEAD without its content; long-polls; streams changes
-         * @description With `Accept: text/event-stream`, a stream of `put` and `delete` events; with `content=true` with the contents.
+         * Read or watch an item
+         * @description Supports HEAD and long polling. With `Accept: text/event-stream`, streams `put` and `delete` events.
          */
         get: operations["getConfig"];
         /**
-         * Writes an item
-         * @description `If-Match: "17"` writes only over revision 17, `If-None-Match: *` only creates. The same content and type again change nothing and wake nobody.
+         * Publish an item
+         * @description `If-Match: "17"` requires revision 17, and `If-None-Match: *` only creates. Publishing the same content and type again changes nothing and notifies no watchers.
          */
         put: operations["putConfig"];
         post?: never;
-        /** Deletes an item */
+        /** Delete an item */
         delete: operations["deleteConfig"];
         options?: never;
-        /** As the GET, without its content */
+        /** Returns the headers of the GET response without the body */
         head: operations["getConfigHead"];
         /**
          * Changes members of an item of JSON or YAML
@@ -786,12 +806,12 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Shows what an application is configured with; long-polls
-         * @description The items that apply, one above the other, merged by key, references resolved: see docs/effective-configuration.md.
+         * Get an application's effective configuration
+         * @description Merges the application's layers and resolves references. Supports long polling. A client that sends `Muster-Client` takes part in rollouts. See docs/effective-configuration.md.
          */
         get: operations["getEffective"];
         put?: never;
-        /** Shows what a GET would answer after changes; nothing is written */
+        /** Preview the effective configuration after changes, without writing them */
         post: operations["previewEffective"];
         delete?: never;
         options?: never;
@@ -1023,7 +1043,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Registers, renews and deregisters many instances; each for itself */
+        /** Registers, renews and deregisters instances in bulk; entries fail independently */
         post: operations["bulkInstances"];
         delete?: never;
         options?: never;
@@ -1039,8 +1059,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Tells where a key is defined and who would be affected by changing it, or lists keys
-         * @description With `key`: its definitions, the properties that refer to it, and each application and profile that it has a part in. Else a page of keys.
+         * Find the uses of a key, or list keys
+         * @description With `key`, returns its definitions, the properties that refer to it, and the applications and profiles it affects. Otherwise returns a page of keys.
          */
         get: operations["findKeys"];
         put?: never;
@@ -1281,13 +1301,13 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Lists who was given which revision of an item, and what came of it; long-polls
-         * @description Clients that name themselves with `Muster-Client`, in the order of their names, for a day after they were heard of, whether they are still there or not. Who waits for the item now is told by its listeners.
+         * Lists the delivery status of an item per client (supports long polling)
+         * @description Lists clients that identified themselves with `Muster-Client` in the last day, sorted by name, including disconnected ones. For the clients currently watching the item, list its listeners.
          */
         get: operations["listReports"];
         /**
-         * Says that a client has applied an item, or could not
-         * @description The client is the one that `Muster-Client` names. What it says next of the same revision takes the place of this; a day later it is forgotten.
+         * Reports whether a client applied an item
+         * @description The `Muster-Client` header identifies the client. A later report for the same revision replaces this one. Reports expire after a day.
          */
         put: operations["putReport"];
         post?: never;
@@ -1304,7 +1324,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists rollouts; long-polls */
+        /** Lists rollouts (supports long polling) */
         get: operations["listRollouts"];
         put?: never;
         post?: never;
@@ -1322,21 +1342,21 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Shows an item's rollout, and whether a client is given its content; long-polls
-         * @description `client`, `address` and `labels` are those of a client to ask about.
+         * Returns an item's rollout and whether it targets a client (supports long polling)
+         * @description To test targeting, describe a client with `client`, `address` and `labels`.
          */
         get: operations["getRollout"];
         /**
-         * Gives some clients a new content of an item
-         * @description Until the rollout is promoted or dropped, nothing else is published of the item. `If-Match` and `If-None-Match` are about the rollout.
+         * Starts a canary rollout of new content, or replaces its content
+         * @description The item cannot be published until the rollout is promoted or aborted. `If-Match` and `If-None-Match` apply to the rollout.
          */
         put: operations["putRollout"];
         /**
-         * Gives a rollout's content to others, or publishes it for all
-         * @description `promote=true` publishes it, as a release with `author` and `message`. Else the parameters set what they name.
+         * Updates or promotes a rollout
+         * @description `promote=true` publishes the content as a release with `author` and `message`. Otherwise, only the given parameters are updated.
          */
         post: operations["changeRollout"];
-        /** Drops a rollout: all are given what the item holds, at once */
+        /** Aborts a rollout and returns all clients to the published content */
         delete: operations["dropRollout"];
         options?: never;
         head?: never;
@@ -1448,8 +1468,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Lists the services with how many instances each has; long poll, or SSE
-         * @description With `failing` or `search`, a page ends after looking at 10,000 services: follow `next`, also of a page that is empty.
+         * Lists services with their instance counts; long poll, or SSE
+         * @description With `failing` or `search`, a page ends after scanning 10,000 services. Follow `next` even if the page is empty.
          */
         get: operations["listServices"];
         put?: never;
@@ -1467,12 +1487,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows what is set for a service, or the defaults; long-polls */
+        /** Returns a service's settings or the defaults; long poll */
         get: operations["getService"];
-        /** Sets what holds for a service; what is left out has its default */
+        /** Replaces a service's settings; omitted fields get their defaults */
         put: operations["putService"];
         post?: never;
-        /** Sets a service back to the defaults; its instances stay */
+        /** Resets a service's settings and keeps its instances */
         delete: operations["deleteService"];
         options?: never;
         head?: never;
@@ -1486,7 +1506,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists a service's instances, picked and ordered as asked; long poll, or SSE */
+        /** Lists a service's instances, filtered and ordered; long poll, or SSE */
         get: operations["listInstances"];
         put?: never;
         post?: never;
@@ -1503,12 +1523,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows an instance; long poll */
+        /** Returns an instance; long poll */
         get: operations["getInstance"];
         /** Registers an instance; repeating it renews its lease and changes nothing */
         put: operations["registerInstance"];
         post?: never;
-        /** Removes an instance at once */
+        /** Deregisters an instance */
         delete: operations["deregisterInstance"];
         options?: never;
         head?: never;
@@ -1522,15 +1542,15 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows whether an instance is taken out of traffic, and who does not know it yet */
+        /** Returns the drain status and the subscribers that have not confirmed it */
         get: operations["getDrain"];
         /**
-         * Takes an instance out of traffic; waits for the proof that all who follow know it
-         * @description With `Prefer: wait=30`, until every subscriber of the service has confirmed a list without it, at most so long. `drained` tells whether all have; if not, `unconfirmed` tells who has not. Asking again goes on waiting. If the drain is ended meanwhile, `draining` is false and nothing is proven.
+         * Drains an instance and optionally waits for subscribers to confirm
+         * @description With `Prefer: wait=30`, waits up to 30 seconds for every subscriber to confirm a list without the instance. `drained` is true if all did; otherwise `unconfirmed` lists the rest. Repeat the request to keep waiting. `draining` is false if the drain was cancelled meanwhile.
          */
         put: operations["drainInstance"];
         post?: never;
-        /** Puts an instance back into traffic */
+        /** Cancels a drain */
         delete: operations["undrainInstance"];
         options?: never;
         head?: never;
@@ -1544,9 +1564,9 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Keeps an instance's lease for as long as the stream is open; SSE */
+        /** Renews an instance's lease while the stream is open; SSE */
         get: operations["streamLease"];
-        /** Renews an instance's lease, perhaps with how it does; 404 asks to register again */
+        /** Renews a lease and optionally reports health; on 404, register again */
         put: operations["renewLease"];
         post?: never;
         delete?: never;
@@ -1614,7 +1634,7 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Sets the weights of versions, zones or whatever a selector picks, in one go */
+        /** Atomically replaces a service's weight rules */
         put: operations["putWeights"];
         post?: never;
         delete?: never;
@@ -1786,7 +1806,7 @@ export interface paths {
         /** Deletes a node, or with ?recursive all below */
         delete: operations["deleteNode"];
         options?: never;
-        /** As the GET, without its content */
+        /** Returns the headers of the GET response without the body */
         head: operations["readNodeHead"];
         patch?: never;
         trace?: never;
@@ -1875,9 +1895,20 @@ export interface components {
             services: components["schemas"]["NamespacedService"][];
             /**
              * Format: int64
-             * @description How many there are, whichever are picked
+             * @description The total count before filtering
              */
             total: number;
+        };
+        Application: {
+            items: string[];
+            name: string;
+            profiles: string[];
+        };
+        ApplicationList: {
+            applications: components["schemas"]["Application"][];
+            /** Format: int64 */
+            revision: number;
+            truncated: boolean;
         };
         Approval: {
             at: string;
@@ -1886,45 +1917,45 @@ export interface components {
         AuditPage: {
             next?: string;
             records: components["schemas"]["AuditRecord"][];
-            /** @description Those that did not answer: what they have is missing */
+            /** @description Nodes that did not respond. Their data is missing from the result */
             silentNodes: string[];
         };
         AuditRecord: {
-            /** @description Such as `config.put` */
+            /** @description The action, for example `config.put` */
             action: string;
             at: string;
-            /** @description For whom, as the sender says */
+            /** @description The author given by the caller (not verified) */
             author?: string;
-            /** @description Of the problem */
+            /** @description The error code */
             code?: string;
             facts: {
                 [key: string]: string;
             };
-            /** @description The address that it was asked from */
+            /** @description The caller's address */
             from?: string;
             /** @enum {string} */
             kind?: "token" | "user" | "certificate" | "single-sign-on";
-            /** @description Why, as the sender says */
+            /** @description The reason given by the caller */
             message?: string;
-            /** @description That it was asked of */
+            /** @description The node that received the request */
             node: string;
             /**
              * Format: int64
-             * @description Of the node's records, from 1 on
+             * @description The sequence number in the node's audit log, starting at 1
              */
             number: number;
             /** @enum {string} */
             outcome: "done" | "refused" | "failed" | "unknown";
-            /** @description The SHA-256 of the line of the record before */
+            /** @description The SHA-256 hash of the previous record's line */
             previous: string;
             /**
              * Format: int64
-             * @description That it made
+             * @description The revision created by the action
              */
             revision?: number;
-            /** @description What it was done to, below `/api/v1/` */
+            /** @description The target resource, relative to `/api/v1/` */
             subject: string;
-            /** @description The name of the token, user, certificate or sign-on; absent if none was needed */
+            /** @description The name of the token, user, certificate or single sign-on identity. Absent if authentication was not required */
             who?: string;
         };
         BarrierLeft: {
@@ -2030,7 +2061,7 @@ export interface components {
             nodes: components["schemas"]["CheckedJournal"][];
             silentNodes: string[];
         };
-        /** @description Of an HTTP check, only with the scheme https */
+        /** @description TLS settings. An HTTP check accepts them only with the https scheme */
         CheckTls: {
             /** @description PEM */
             ca?: string;
@@ -2076,7 +2107,7 @@ export interface components {
             requestsPerSecond: components["schemas"]["RequestsPerSecond"];
             /**
              * Format: int64
-             * @description That last set anything; 0: none did
+             * @description The revision that last changed the settings, or 0 if never changed
              */
             revision: number;
         };
@@ -2091,17 +2122,17 @@ export interface components {
             dataBytes: number;
             /**
              * Format: int64
-             * @description Of the disk with this node's data
+             * @description The size of this node's data disk
              */
             diskBytes?: number;
             /** Format: int64 */
             diskFreeBytes?: number;
             /**
              * Format: int64
-             * @description How many more of those in touch may fail
+             * @description The number of reachable members that can fail without losing quorum
              */
             failuresTolerated: number;
-            /** @description null: none known */
+            /** @description Null if no leader is known */
             leader: string | null;
             /** Format: int64 */
             logBytes: number;
@@ -2111,7 +2142,7 @@ export interface components {
             nodes: number;
             /**
              * Format: int64
-             * @description How many members must agree
+             * @description The number of members required for a quorum
              */
             quorum: number;
             ready: boolean;
@@ -2123,7 +2154,7 @@ export interface components {
             snapshotBytes: number;
             /**
              * Format: int64
-             * @description When this node's process began
+             * @description The start time of this node's process
              */
             startedMillis: number;
             /** Format: int64 */
@@ -2141,6 +2172,7 @@ export interface components {
             service: string;
         };
         Configuration: {
+            activeProfiles: string[];
             app: string;
             changes?: components["schemas"]["ChangeLine"][];
             ignored: components["schemas"]["Ignored"][];
@@ -2337,7 +2369,7 @@ export interface components {
             name: string;
         };
         GroupMember: {
-            /** @description Any JSON, as it was sent */
+            /** @description Any JSON, returned as it was sent */
             data: unknown;
             id: string;
             /** Format: int64 */
@@ -2367,7 +2399,7 @@ export interface components {
             initial?: "passing" | "warning" | "critical";
             /** Format: int32 */
             intervalSeconds?: number;
-            /** @description A number, or the name of one of the instance's ports */
+            /** @description A port number, or the name of one of the instance's ports */
             port?: number | string;
             secondOpinion?: boolean;
             service?: string;
@@ -2414,7 +2446,7 @@ export interface components {
         History1: {
             /**
              * Format: int64
-             * @description null: for ever
+             * @description Null means unlimited
              */
             days: number | null;
             /** Format: int32 */
@@ -2425,7 +2457,7 @@ export interface components {
         HistoryBody: {
             /**
              * Format: int32
-             * @description null: for ever
+             * @description Null means unlimited
              */
             days?: number | null;
             /** Format: int32 */
@@ -2465,7 +2497,7 @@ export interface components {
         };
         HttpCheck: {
             bodyContains?: string;
-            /** @description Such as `200-299,304` */
+            /** @description Accepted status codes, for example `200-299,304` */
             expectedStatus?: string;
             headers?: {
                 [key: string]: string;
@@ -2480,7 +2512,7 @@ export interface components {
             /** @enum {string} */
             method?: "GET" | "HEAD" | "OPTIONS" | "POST";
             path?: string;
-            /** @description A number, or the name of one of the instance's ports */
+            /** @description A port number, or the name of one of the instance's ports */
             port?: number | string;
             /** @enum {string} */
             scheme?: "http" | "https";
@@ -2498,7 +2530,9 @@ export interface components {
         };
         Ignored: {
             item: string;
+            optIn?: boolean;
             reason: string;
+            withheld?: boolean;
         };
         Instance: {
             address: string;
@@ -2522,7 +2556,7 @@ export interface components {
             /** Format: int64 */
             port: number;
             ports?: components["schemas"]["PortBody"][];
-            /** @description Why it does not pass, as the worst component told */
+            /** @description The reason reported by the least healthy component */
             reason?: string;
             region?: string;
             /** Format: int64 */
@@ -2585,7 +2619,7 @@ export interface components {
             /** Format: int64 */
             port: number;
             ports?: components["schemas"]["PortBody"][];
-            /** @description Why it does not pass, as the worst component told */
+            /** @description The reason reported by the least healthy component */
             reason?: string;
             region?: string;
             /** Format: int64 */
@@ -2630,6 +2664,7 @@ export interface components {
             owner: string;
             /** Format: int64 */
             revision: number;
+            rollout?: boolean;
             secret?: boolean;
             /** Format: int32 */
             size: number;
@@ -2772,6 +2807,8 @@ export interface components {
             item: string;
             /** Format: int64 */
             revision: number;
+            rollout?: boolean;
+            secret?: boolean;
             why: string;
         };
         Leader: {
@@ -2951,6 +2988,7 @@ export interface components {
             owner?: string;
         };
         Namespace: {
+            appNamedLayers: boolean;
             /** Format: int32 */
             approvals: number;
             /** Format: int64 */
@@ -2975,6 +3013,7 @@ export interface components {
             services?: number;
         };
         NamespaceBody: {
+            appNamedLayers?: boolean;
             /** Format: int32 */
             approvals?: number;
             /** Format: int64 */
@@ -2999,14 +3038,14 @@ export interface components {
             description?: string;
             /**
              * Format: int64
-             * @description How many are drained or in maintenance
+             * @description The number of instances that are drained or in maintenance
              */
             drained?: number;
             /** Format: int64 */
             instances: number;
             /**
              * Format: int64
-             * @description How many of them only pass for they are protected
+             * @description The number of instances that pass only because of mass-failure protection
              */
             kept?: number;
             name: string;
@@ -3141,6 +3180,7 @@ export interface components {
             item: string;
             /** Format: int32 */
             line: number;
+            secret?: boolean;
             value: string;
         };
         PasswordBody: {
@@ -3211,7 +3251,8 @@ export interface components {
             protocol?: string;
         };
         PreviewBody: {
-            changes: components["schemas"]["ItemChange"][];
+            appNamedLayers?: boolean;
+            changes?: components["schemas"]["ItemChange"][];
         };
         /** @description RFC 9457; `code` is stable, see docs/errors.md */
         Problem: {
@@ -3250,7 +3291,9 @@ export interface components {
             references: string[];
             /** Format: int64 */
             revision: number;
+            secret?: boolean;
             value: string;
+            writtenKey?: string;
         };
         PropertyShown: {
             key: string;
@@ -3659,14 +3702,14 @@ export interface components {
             description?: string;
             /**
              * Format: int64
-             * @description How many are drained or in maintenance
+             * @description The number of instances that are drained or in maintenance
              */
             drained?: number;
             /** Format: int64 */
             instances: number;
             /**
              * Format: int64
-             * @description How many of them only pass for they are protected
+             * @description The number of instances that pass only because of mass-failure protection
              */
             kept?: number;
             name: string;
@@ -3682,7 +3725,7 @@ export interface components {
             services: components["schemas"]["ServiceLine"][];
             /**
              * Format: int64
-             * @description How many there are, whichever are picked
+             * @description The total count before filtering
              */
             total: number;
         };
@@ -3834,7 +3877,7 @@ export interface components {
             initial?: "passing" | "warning" | "critical";
             /** Format: int32 */
             intervalSeconds?: number;
-            /** @description A number, or the name of one of the instance's ports */
+            /** @description A port number, or the name of one of the instance's ports */
             port?: number | string;
             secondOpinion?: boolean;
             /** Format: int32 */
@@ -3985,7 +4028,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description It is not in the state that this needs */
+        /** @description The request conflicts with the current state of the resource */
         Conflict: {
             headers: {
                 [name: string]: unknown;
@@ -3994,7 +4037,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description The cluster's data budget is used up */
+        /** @description The cluster's storage quota is used up */
         DataBudget: {
             headers: {
                 [name: string]: unknown;
@@ -4003,7 +4046,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description The token's roles do not give this; or another secret than the session's, or a path that is not written here */
+        /** @description Permission denied, wrong session secret, or a write to a protected path */
         Forbidden: {
             headers: {
                 [name: string]: unknown;
@@ -4012,7 +4055,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description Changes since that revision are no longer all known */
+        /** @description The change history for the requested revision was compacted */
         Gone: {
             headers: {
                 [name: string]: unknown;
@@ -4030,7 +4073,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description It does not exist */
+        /** @description The resource does not exist */
         NotFound: {
             headers: {
                 [name: string]: unknown;
@@ -4039,7 +4082,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description The client has it already; of a long poll, nothing changed in time */
+        /** @description Not modified. For a long poll, nothing changed before the timeout */
         NotModified: {
             headers: {
                 ETag: components["headers"]["ETag"];
@@ -4048,7 +4091,7 @@ export interface components {
             };
             content?: never;
         };
-        /** @description Another revision than demanded */
+        /** @description A precondition failed, for example the expected revision */
         PreconditionFailed: {
             headers: {
                 [name: string]: unknown;
@@ -4057,7 +4100,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description The body passes its limit */
+        /** @description The request body exceeds the size limit */
         TooLarge: {
             headers: {
                 [name: string]: unknown;
@@ -4066,7 +4109,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description Too many requests, or as many waiting requests or objects as allowed */
+        /** @description A rate limit, or a limit on waiting requests or objects, was reached */
         TooMany: {
             headers: {
                 [name: string]: unknown;
@@ -4075,7 +4118,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description The body did not come in time */
+        /** @description The request body did not arrive in time */
         TooSlow: {
             headers: {
                 [name: string]: unknown;
@@ -4084,7 +4127,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description This node lets in who shows a token; none, or not a valid one */
+        /** @description Authentication is required, and the token is missing or invalid */
         Unauthorized: {
             headers: {
                 [name: string]: unknown;
@@ -4093,7 +4136,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description No quorum, or a revision not reached in time; for writes, `outcome` tells whether it certainly did not happen (`not-done`) or may have (`unknown`) */
+        /** @description The cluster has no quorum, or the node did not reach a revision in time. For writes, `outcome` is `not-done` (not applied) or `unknown` (possibly applied) */
         Unavailable: {
             headers: {
                 [name: string]: unknown;
@@ -4102,7 +4145,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description The content is not what it has to be; `problems` says where */
+        /** @description The content is invalid; `problems` lists the errors */
         Unprocessable: {
             headers: {
                 [name: string]: unknown;
@@ -4111,7 +4154,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description The body's Content-Type is not taken here */
+        /** @description The Content-Type of the request body is not supported */
         UnsupportedMediaType: {
             headers: {
                 [name: string]: unknown;
@@ -4122,102 +4165,106 @@ export interface components {
         };
     };
     parameters: {
-        /** @description `json` (default) tells origins; the others are the content alone */
+        /** @description The output format. `json` (default) includes the origin of each value; other formats contain only the content */
         as: "json" | "properties" | "yaml" | "flat";
-        /** @description Who changes it; kept in its history */
+        /** @description The author of the change, recorded in the history */
         author: string;
-        /** @description The consumer's name, which its `subset` depends on */
+        /** @description The consumer's name, which determines its `subset` */
         client: string;
-        /** @description What the client says of itself: `zone=a,tier=gold` */
+        /** @description The client's labels, for example `zone=a,tier=gold` */
         clientLabels: string;
-        /** @description The name of the client, which no other has: it is shown to whoever asks who follows something, and whoever drains an instance waits for it */
+        /** @description A unique client name. It appears in subscriber lists, and draining an instance waits for named clients */
         clientName: string;
-        /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+        /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
         consistency: "local" | "linearizable";
-        /** @description Equal lines around each change of `unified`; 3 if absent */
+        /** @description The number of context lines around each change in `unified` (default 3) */
         context: number;
-        /** @description `next` of the page before */
+        /** @description The `next` value of the previous page */
         cursor: string;
-        /** @description With what changes in each text, as `unified` */
+        /** @description Includes a diff of each text item in `unified` */
         diff: boolean;
-        /** @description Only tells what would be done */
+        /** @description Reports the changes without applying them */
         dryRun: boolean;
-        /** @description Only services with instances that do not pass, or that are served in spite of it */
+        /** @description File extensions of the application's layers, lowest first, or `none` */
+        extensions: string;
+        /** @description Includes only services with unhealthy instances, even if those are still served */
         failing: boolean;
-        /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+        /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
         fence: string;
-        /** @description For operators: without the session's secret, and recorded */
+        /** @description Lets an operator act without the session secret. The action is audited */
         force: boolean;
-        /** @description `compact`: for each an array of id, address, port, weight and zone, without those that are taken out of traffic; no pages */
+        /** @description `compact` returns each instance as an array of id, address, port, weight and zone. It omits instances taken out of traffic and is not paginated */
         form: "compact";
-        /** @description A stream begins after this revision */
+        /** @description Starts the stream after this revision */
         from: number;
-        /** @description `passing`: those that new traffic goes to; `warning`: those that pass with a warning, too. All if absent, with those that are taken out of traffic, except in the compact form */
+        /** @description `passing` returns instances that accept new traffic; `warning` also returns those with a warning. The default is all instances, including those taken out of traffic (except in the compact form) */
         health: "passing" | "warning";
-        /** @description `*`: only if it does not exist; not together with If-Match */
+        /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
         ifAbsent: "*";
-        /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+        /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
         ifMatch: string;
-        /** @description The entity tag that the client has */
+        /** @description The ETag of the client's cached copy */
         ifNoneMatch: string;
-        /** @description A hierarchical name; slashes separate segments and are sent as they are */
+        /** @description A hierarchical name. Slashes separate segments and must not be encoded */
         item: string;
-        /** @description Of a stream, as `from`, which it overrides: the id of the last event that was seen */
+        /** @description Comma-separated items to use below the application's layers; `name?` is optional */
+        items: string;
+        /** @description The id of the last event received, to resume a stream. Overrides `from` */
         lastEventId: number;
-        /** @description How many at most */
+        /** @description The maximum number of results */
         limit: number;
-        /** @description Why it is changed; kept in its history. Of imports and copies, where it comes from if absent */
+        /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
         message: string;
-        /** @description This node answers once it has applied this revision */
+        /** @description Delays the response until this node has applied the given revision */
         minRevision: number;
-        /** @description `mirror` deletes the items that the source lacks; `merge` (default) lets them be */
+        /** @description `mirror` deletes items missing from the source; `merge` (default) keeps them */
         mode: "merge" | "mirror";
-        /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+        /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
         namespace: string;
-        /** @description What becomes of the session when the stream is closed: `expire` (default): its ttl begins; `end`: it ends at once */
+        /** @description The effect of closing the stream: `expire` (default) starts the session's TTL; `end` ends the session immediately */
         onClose: "expire" | "end";
-        /** @description Only those with a port of this name, which the compact form tells */
+        /** @description Includes only instances with this named port. The compact form returns that port */
         port: string;
-        /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+        /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
         prefer: string;
-        /** @description Only items whose names begin so */
+        /** @description Includes only items whose names start with this prefix */
         prefix: string;
-        /** @description With commas between; a later one overrides an earlier one */
+        /** @description Comma-separated profiles. Later profiles override earlier ones */
         profile: string;
-        /** @description Such as `db.url` or `hosts[0]` */
+        /** @description The property key, for example `db.url` or `hosts[0]` */
         propertyKey: string;
-        /** @description The consumer's region: its other zones are nearer than the rest */
+        /** @description The consumer's region. Its zones are preferred over those in other regions */
         region: string;
-        /** @description `false`: references as they are written */
+        /** @description `false` leaves references unresolved */
         resolve: boolean;
-        /** @description With all lines side by side, as `rows` */
+        /** @description Includes a side-by-side diff of all lines in `rows` */
         rows: boolean;
-        /** @description The session's secret, shown when it was opened */
+        /** @description The secret returned when the session was created */
         sessionSecret: string;
-        /** @description The secret of the session that it shall belong to; needed if one is named */
+        /** @description The secret of the owning session. Required if the request names a session */
         sessionSecretIfBound: string;
         /** @description The session's secret; not needed with `force=true` */
         sessionSecretIfForOneself: string;
-        /** @description Leaves out what is farther as long as the nearer are at least this many */
+        /** @description Omits more distant instances if at least this many nearer ones are available */
         spillBelow: number;
-        /** @description Whether the session keeps its place in the queue when the time is up */
+        /** @description Whether the session stays in the queue after the wait times out */
         stay: boolean;
-        /** @description At most this many, always the same for a `client`; clients spread over all */
+        /** @description Returns a stable subset of at most this many instances per `client`. Subsets are spread across all instances */
         subset: number;
-        /** @description A tag, or several with commas between that must all be there */
+        /** @description Comma-separated tags. An instance must have all of them */
         tag: string;
-        /** @description Only what was acquired with this token */
+        /** @description Applies only to the claim acquired with this token */
         token: number;
         /** @description A selector over id, address, zone, region, version, tag.NAME and the metadata: `version in (2.0, 2.1), team=cart, !canary` */
         where: string;
-        /** @description The consumer's zone: the nearest come first */
+        /** @description The consumer's zone. The nearest instances are listed first */
         zone: string;
     };
     requestBodies: never;
     headers: {
-        /** @description The revision that last modified it, in quotes; for If-Match and the like */
+        /** @description The revision that last modified the resource, in quotes. Use it in If-Match or If-None-Match */
         ETag: string;
-        /** @description The revision of the state that the answer was made from */
+        /** @description The store revision that the response reflects */
         "Muster-Revision": number;
     };
     pathItems: never;
@@ -4227,7 +4274,7 @@ export interface operations {
     canI: {
         parameters: {
             query: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
                 /** @description An address, such as `/namespaces/shop/configs/web` */
                 on: string;
@@ -4239,7 +4286,7 @@ export interface operations {
                 verb: string;
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path?: never;
@@ -4340,11 +4387,11 @@ export interface operations {
     listRoles: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path?: never;
@@ -4374,11 +4421,11 @@ export interface operations {
     getRole: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path: {
@@ -4412,9 +4459,9 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description `*`: only if it does not exist; not together with If-Match */
+                /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
                 "If-None-Match"?: components["parameters"]["ifAbsent"];
             };
             path: {
@@ -4605,15 +4652,15 @@ export interface operations {
     listTokens: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path?: never;
@@ -4717,15 +4764,15 @@ export interface operations {
     listUsers: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path?: never;
@@ -4755,11 +4802,11 @@ export interface operations {
     getUser: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path: {
@@ -4793,9 +4840,9 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description `*`: only if it does not exist; not together with If-Match */
+                /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
                 "If-None-Match"?: components["parameters"]["ifAbsent"];
             };
             path: {
@@ -4890,13 +4937,13 @@ export interface operations {
                 action?: string;
                 /** @description For whom, as the sender said */
                 author?: string;
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
                 /** @description An address */
                 from?: string;
                 /** @description Which of them: a token and a user may have the same name */
                 kind?: "token" | "user" | "certificate" | "single-sign-on";
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
                 outcome?: "done" | "refused" | "failed" | "unknown";
                 /** @description A time, such as `2027-01-31T08:00:00Z` */
@@ -4936,15 +4983,15 @@ export interface operations {
     listActs: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path?: never;
@@ -5051,11 +5098,11 @@ export interface operations {
     listAllChangeRequests: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
                 /** @description Only those that could not be published at their time, and wait for a decision */
                 missed?: boolean;
@@ -5063,11 +5110,11 @@ export interface operations {
                 open?: boolean;
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path?: never;
@@ -5100,25 +5147,25 @@ export interface operations {
             query?: {
                 /** @description Only changes by exactly this author */
                 author?: string;
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
                 /** @description Only changes in this one */
                 namespace?: string;
-                /** @description Only items whose names begin so */
+                /** @description Includes only items whose names start with this prefix */
                 prefix?: components["parameters"]["prefix"];
                 /** @description Only changes with this in the item's name or in the message, whatever its case */
                 search?: string;
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path?: never;
@@ -5152,7 +5199,7 @@ export interface operations {
             query?: {
                 /** @description Only those that have something older than what is there */
                 behind?: boolean;
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
                 /** @description Only those with this in name, address or agent, whatever its case */
                 search?: string;
@@ -5185,11 +5232,11 @@ export interface operations {
     clusterStatus: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path?: never;
@@ -5219,11 +5266,11 @@ export interface operations {
     clusterDigest: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path?: never;
@@ -5312,11 +5359,11 @@ export interface operations {
     clusterSettings: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path?: never;
@@ -5347,9 +5394,9 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description `*`: only if it does not exist; not together with If-Match */
+                /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
                 "If-None-Match"?: components["parameters"]["ifAbsent"];
             };
             path?: never;
@@ -5394,19 +5441,19 @@ export interface operations {
     listHosts: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path?: never;
@@ -5414,7 +5461,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, in the order of addresses */
+            /** @description A page of hosts, sorted by address */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5449,7 +5496,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description All of them are out */
+            /** @description All instances on the host are out of traffic */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5491,7 +5538,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description All of them are back */
+            /** @description The instances on the host receive traffic again */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5515,21 +5562,21 @@ export interface operations {
     listNamespaces: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description With how many items and services each has; such an answer has no entity tag and does not wait */
+                /** @description Includes item and service counts. The response has no ETag and cannot be long-polled */
                 counts?: boolean;
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path?: never;
@@ -5537,7 +5584,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, in the order of names */
+            /** @description A page of namespaces, sorted by name */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5560,21 +5607,21 @@ export interface operations {
     getNamespace: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description With how much is in it; such an answer has no entity tag and does not wait */
+                /** @description Includes usage counts. The response has no ETag and cannot be long-polled */
                 counts?: boolean;
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -5606,13 +5653,13 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description `*`: only if it does not exist; not together with If-Match */
+                /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
                 "If-None-Match"?: components["parameters"]["ifAbsent"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -5623,7 +5670,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It existed */
+            /** @description The namespace was updated or is unchanged */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5634,7 +5681,7 @@ export interface operations {
                     "application/json": components["schemas"]["NamespaceWritten"];
                 };
             };
-            /** @description It was created */
+            /** @description The namespace was created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5669,22 +5716,22 @@ export interface operations {
     deleteNamespace: {
         parameters: {
             query?: {
-                /** @description With all that is in it, in one revision; else only an empty one */
+                /** @description Also deletes its contents, in one revision. Otherwise the namespace must be empty */
                 force?: boolean;
             };
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description It is gone */
+            /** @description The namespace was deleted */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5706,26 +5753,69 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
-    listBarriers: {
+    listApplications: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
-                cursor?: components["parameters"]["cursor"];
-                /** @description How many at most */
-                limit?: components["parameters"]["limit"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                namespace: components["parameters"]["namespace"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The applications */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ApplicationList"];
+                };
+            };
+            304: components["responses"]["NotModified"];
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooMany"];
+            500: components["responses"]["InternalError"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listBarriers: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
+                consistency?: components["parameters"]["consistency"];
+                /** @description The `next` value of the previous page */
+                cursor?: components["parameters"]["cursor"];
+                /** @description The maximum number of results */
+                limit?: components["parameters"]["limit"];
+            };
+            header?: {
+                /** @description The ETag of the client's cached copy */
+                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
+                /** @description Delays the response until this node has applied the given revision */
+                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
+                Prefer?: components["parameters"]["prefer"];
+            };
+            path: {
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -5756,20 +5846,20 @@ export interface operations {
     getBarrier: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
                 barrier: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -5801,12 +5891,12 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
                 barrier: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -5851,12 +5941,12 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
                 barrier: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -5890,23 +5980,23 @@ export interface operations {
             query?: {
                 /** @description Only requests with lower numbers */
                 before?: number;
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
                 /** @description Only those that are neither published nor withdrawn */
                 open?: boolean;
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -5937,14 +6027,14 @@ export interface operations {
     createChangeRequest: {
         parameters: {
             query?: {
-                /** @description Who changes it; kept in its history */
+                /** @description The author of the change, recorded in the history */
                 author?: components["parameters"]["author"];
-                /** @description Why it is changed; kept in its history. Of imports and copies, where it comes from if absent */
+                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
             };
             header?: never;
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -5990,15 +6080,15 @@ export interface operations {
     getChangeRequest: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 number: string;
             };
@@ -6029,16 +6119,16 @@ export interface operations {
     replaceChangeRequest: {
         parameters: {
             query?: {
-                /** @description Who changes it; kept in its history */
+                /** @description The author of the change, recorded in the history */
                 author?: components["parameters"]["author"];
-                /** @description Why it is changed; kept in its history. Of imports and copies, where it comes from if absent */
+                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
                 /** @description That the request must have */
                 version?: number;
             };
             header?: never;
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 number: string;
             };
@@ -6088,18 +6178,18 @@ export interface operations {
                 action: "approve" | "rebase" | "publish";
                 /** @description When to publish it, as in `2027-01-31T06:00:00Z`; at once if absent */
                 at?: string;
-                /** @description Who changes it; kept in its history */
+                /** @description The author of the change, recorded in the history */
                 author?: components["parameters"]["author"];
-                /** @description For operators: without the session's secret, and recorded */
+                /** @description Lets an operator act without the session secret. The action is audited */
                 force?: components["parameters"]["force"];
-                /** @description Why it is changed; kept in its history. Of imports and copies, where it comes from if absent */
+                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
                 /** @description That the request must have. Who approves it has to say it */
                 version?: number;
             };
             header?: never;
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 number: string;
             };
@@ -6133,16 +6223,16 @@ export interface operations {
     withdrawChangeRequest: {
         parameters: {
             query?: {
-                /** @description Who changes it; kept in its history */
+                /** @description The author of the change, recorded in the history */
                 author?: components["parameters"]["author"];
-                /** @description Why it is changed; kept in its history. Of imports and copies, where it comes from if absent */
+                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
                 /** @description That the request must have */
                 version?: number;
             };
             header?: never;
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 number: string;
             };
@@ -6174,46 +6264,46 @@ export interface operations {
     listConfigs: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description With the contents: `content`, or `contentBase64` of what is not UTF-8 */
+                /** @description Includes `content`, or `contentBase64` if the content is not UTF-8 */
                 content?: boolean;
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description A stream begins after this revision */
+                /** @description Starts the stream after this revision */
                 from?: components["parameters"]["from"];
-                /** @description Only items with these labels, as in `zone=eu,team` (`team` with any value). A page may then have few items, or none, and yet a `next` */
+                /** @description Filters by labels, such as `zone=eu,team` (`team` with any value). A page may then be short or empty and still have `next` */
                 label?: string;
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
-                /** @description Only items whose names begin so */
+                /** @description Includes only items whose names start with this prefix */
                 prefix?: components["parameters"]["prefix"];
-                /** @description Only items with this in their names, whatever its case */
+                /** @description Filters by a substring of the name, ignoring case */
                 search?: string;
-                /** @description Only items with exactly this in their contents, as far as those are UTF-8 */
+                /** @description Filters by an exact substring of the content */
                 searchContent?: string;
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Of a stream, as `from`, which it overrides: the id of the last event that was seen */
+                /** @description The id of the last event received, to resume a stream. Overrides `from` */
                 "Last-Event-ID"?: components["parameters"]["lastEventId"];
-                /** @description The name of the client, which no other has: it is shown to whoever asks who follows something, and whoever drains an instance waits for it */
+                /** @description A unique client name. It appears in subscriber lists, and draining an instance waits for named clients */
                 "Muster-Client"?: components["parameters"]["clientName"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page, folder by folder, in the order of names */
+            /** @description A page of items, sorted by folder and name */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6239,33 +6329,33 @@ export interface operations {
     getConfig: {
         parameters: {
             query?: {
-                /** @description What the item was at this time, such as `2026-01-31T14:05:00Z` */
+                /** @description Returns the content at this time, such as `2026-01-31T14:05:00Z` */
                 at?: string;
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description Of a stream: with the contents, as `content` or `contentBase64` */
+                /** @description Includes `content` or `contentBase64` in stream events */
                 content?: boolean;
-                /** @description A stream begins after this revision */
+                /** @description Starts the stream after this revision */
                 from?: components["parameters"]["from"];
-                /** @description What the item was in this release */
+                /** @description Returns the content of this release */
                 release?: number;
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Of a stream, as `from`, which it overrides: the id of the last event that was seen */
+                /** @description The id of the last event received, to resume a stream. Overrides `from` */
                 "Last-Event-ID"?: components["parameters"]["lastEventId"];
-                /** @description The name of the client, which no other has: it is shown to whoever asks who follows something, and whoever drains an instance waits for it */
+                /** @description A unique client name. It appears in subscriber lists, and draining an instance waits for named clients */
                 "Muster-Client"?: components["parameters"]["clientName"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A hierarchical name; slashes separate segments and are sent as they are */
+                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6298,31 +6388,31 @@ export interface operations {
     putConfig: {
         parameters: {
             query?: {
-                /** @description Who changes it; kept in its history */
+                /** @description The author of the change, recorded in the history */
                 author?: components["parameters"]["author"];
-                /** @description What the item is. Absent: stays */
+                /** @description A description of the item. Unchanged if omitted */
                 description?: string;
-                /** @description All of its labels, as in `team=pay,zone=eu`. Absent: stay */
+                /** @description Replaces all labels, such as `team=pay,zone=eu`. Unchanged if omitted */
                 labels?: string;
-                /** @description Why it is changed; kept in its history. Of imports and copies, where it comes from if absent */
+                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
-                /** @description Whom to ask about the item; empty for nobody. Absent: stays */
+                /** @description The owner of the item; empty clears it. Unchanged if omitted */
                 owner?: string;
-                /** @description Whether the content is kept sealed, for who may reveal it. Absent: stays */
+                /** @description Encrypts the item and requires the reveal permission to read it. Unchanged if omitted */
                 secret?: boolean;
             };
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description `*`: only if it does not exist; not together with If-Match */
+                /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
                 "If-None-Match"?: components["parameters"]["ifAbsent"];
-                /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description A hierarchical name; slashes separate segments and are sent as they are */
+                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6333,7 +6423,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It was replaced, or was so already */
+            /** @description The item was replaced or is unchanged */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6344,7 +6434,7 @@ export interface operations {
                     "application/json": components["schemas"]["ItemWritten"];
                 };
             };
-            /** @description It was created */
+            /** @description The item was created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6374,28 +6464,28 @@ export interface operations {
     deleteConfig: {
         parameters: {
             query?: {
-                /** @description Who changes it; kept in its history */
+                /** @description The author of the change, recorded in the history */
                 author?: components["parameters"]["author"];
-                /** @description Why it is changed; kept in its history. Of imports and copies, where it comes from if absent */
+                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
             };
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description A hierarchical name; slashes separate segments and are sent as they are */
+                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description It is gone */
+            /** @description The item was deleted */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6420,36 +6510,36 @@ export interface operations {
     getConfigHead: {
         parameters: {
             query?: {
-                /** @description What the item was at this time, such as `2026-01-31T14:05:00Z` */
+                /** @description Returns the content at this time, such as `2026-01-31T14:05:00Z` */
                 at?: string;
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description Of a stream: with the contents, as `content` or `contentBase64` */
+                /** @description Includes `content` or `contentBase64` in stream events */
                 content?: boolean;
-                /** @description What the item was in this release */
+                /** @description Returns the content of this release */
                 release?: number;
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description The name of the client, which no other has: it is shown to whoever asks who follows something, and whoever drains an instance waits for it */
+                /** @description A unique client name. It appears in subscriber lists, and draining an instance waits for named clients */
                 "Muster-Client"?: components["parameters"]["clientName"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A hierarchical name; slashes separate segments and are sent as they are */
+                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description It exists; the headers that a GET would have */
+            /** @description The resource exists. The headers are the same as for GET */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6471,21 +6561,21 @@ export interface operations {
     patchConfig: {
         parameters: {
             query?: {
-                /** @description Who changes it; kept in its history */
+                /** @description The author of the change, recorded in the history */
                 author?: components["parameters"]["author"];
-                /** @description Why it is changed; kept in its history. Of imports and copies, where it comes from if absent */
+                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
             };
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description A hierarchical name; slashes separate segments and are sent as they are */
+                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6526,27 +6616,27 @@ export interface operations {
     copyConfigs: {
         parameters: {
             query: {
-                /** @description Who changes it; kept in its history */
+                /** @description The author of the change, recorded in the history */
                 author?: components["parameters"]["author"];
-                /** @description With what changes in each text, as `unified` */
+                /** @description Includes a diff of each text item in `unified` */
                 diff?: components["parameters"]["diff"];
-                /** @description Only tells what would be done */
+                /** @description Reports the changes without applying them */
                 dryRun?: components["parameters"]["dryRun"];
                 /** @description The namespace to copy from */
                 from: string;
-                /** @description Why it is changed; kept in its history. Of imports and copies, where it comes from if absent */
+                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
-                /** @description `mirror` deletes the items that the source lacks; `merge` (default) lets them be */
+                /** @description `mirror` deletes items missing from the source; `merge` (default) keeps them */
                 mode?: components["parameters"]["mode"];
-                /** @description Only items whose names begin so */
+                /** @description Includes only items whose names start with this prefix */
                 prefix?: components["parameters"]["prefix"];
             };
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6580,23 +6670,23 @@ export interface operations {
     listCounters: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6627,20 +6717,20 @@ export interface operations {
     getCounter: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
                 counter: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6672,16 +6762,16 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description `*`: only if it does not exist; not together with If-Match */
+                /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
                 "If-None-Match"?: components["parameters"]["ifAbsent"];
-                /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
                 counter: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6739,12 +6829,12 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
                 counter: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6791,14 +6881,14 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
                 counter: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6830,25 +6920,25 @@ export interface operations {
     diffReleases: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description Equal lines around each change of `unified`; 3 if absent */
+                /** @description The number of context lines around each change in `unified` (default 3) */
                 context?: components["parameters"]["context"];
                 /** @description A release's number, 0 for nothing; the one before `to` if absent */
                 from?: number;
-                /** @description With all lines side by side, as `rows` */
+                /** @description Includes a side-by-side diff of all lines in `rows` */
                 rows?: components["parameters"]["rows"];
                 /** @description A release's number, 0 for nothing; the newest if absent */
                 to?: number;
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path: {
-                /** @description A hierarchical name; slashes separate segments and are sent as they are */
+                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6878,23 +6968,23 @@ export interface operations {
     diffConfig: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description Equal lines around each change of `unified`; 3 if absent */
+                /** @description The number of context lines around each change in `unified` (default 3) */
                 context?: components["parameters"]["context"];
                 /** @description A release's number, 0 for nothing; the newest if absent */
                 from?: number;
-                /** @description With all lines side by side, as `rows` */
+                /** @description Includes a side-by-side diff of all lines in `rows` */
                 rows?: components["parameters"]["rows"];
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path: {
-                /** @description A hierarchical name; slashes separate segments and are sent as they are */
+                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6931,23 +7021,23 @@ export interface operations {
     listDoubleBarriers: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6978,20 +7068,20 @@ export interface operations {
     getDoubleBarrier: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
                 barrier: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7023,14 +7113,14 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The session's secret, shown when it was opened */
+                /** @description The secret returned when the session was created */
                 "Muster-Session-Secret": components["parameters"]["sessionSecret"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
                 barrier: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -7091,14 +7181,14 @@ export interface operations {
                 round?: number;
             };
             header: {
-                /** @description The session's secret, shown when it was opened */
+                /** @description The secret returned when the session was created */
                 "Muster-Session-Secret": components["parameters"]["sessionSecret"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
                 barrier: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -7130,28 +7220,36 @@ export interface operations {
     getEffective: {
         parameters: {
             query?: {
-                /** @description `json` (default) tells origins; the others are the content alone */
+                /** @description The output format. `json` (default) includes the origin of each value; other formats contain only the content */
                 as?: components["parameters"]["as"];
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description What the client says of itself: `zone=a,tier=gold` */
+                /** @description File extensions of the application's layers, lowest first, or `none` */
+                extensions?: components["parameters"]["extensions"];
+                /** @description Comma-separated items to use below the application's layers; `name?` is optional */
+                items?: components["parameters"]["items"];
+                /** @description The client's labels, for example `zone=a,tier=gold` */
                 labels?: components["parameters"]["clientLabels"];
-                /** @description With commas between; a later one overrides an earlier one */
+                /** @description Comma-separated profiles. Later profiles override earlier ones */
                 profile?: components["parameters"]["profile"];
-                /** @description `false`: references as they are written */
+                /** @description `false` leaves references unresolved */
                 resolve?: components["parameters"]["resolve"];
+                /** @description `false` returns published content only, even to a canary client */
+                rollouts?: boolean;
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description A unique client name. It appears in subscriber lists, and draining an instance waits for named clients */
+                "Muster-Client"?: components["parameters"]["clientName"];
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
                 app: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7178,7 +7276,7 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
-            /** @description The items contradict themselves */
+            /** @description The layers cannot be merged */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -7193,26 +7291,30 @@ export interface operations {
     previewEffective: {
         parameters: {
             query?: {
-                /** @description `json` (default) tells origins; the others are the content alone */
+                /** @description The output format. `json` (default) includes the origin of each value; other formats contain only the content */
                 as?: components["parameters"]["as"];
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description Tells the keys that change, before and after; of `as=json` */
+                /** @description Lists the changed keys with their old and new values. Requires `as=json` */
                 diff?: boolean;
-                /** @description What the client says of itself: `zone=a,tier=gold` */
+                /** @description File extensions of the application's layers, lowest first, or `none` */
+                extensions?: components["parameters"]["extensions"];
+                /** @description Comma-separated items to use below the application's layers; `name?` is optional */
+                items?: components["parameters"]["items"];
+                /** @description The client's labels, for example `zone=a,tier=gold` */
                 labels?: components["parameters"]["clientLabels"];
-                /** @description With commas between; a later one overrides an earlier one */
+                /** @description Comma-separated profiles. Later profiles override earlier ones */
                 profile?: components["parameters"]["profile"];
-                /** @description `false`: references as they are written */
+                /** @description `false` leaves references unresolved */
                 resolve?: components["parameters"]["resolve"];
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path: {
                 app: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7223,7 +7325,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The configuration as it would be */
+            /** @description The resulting configuration */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -7247,7 +7349,7 @@ export interface operations {
             408: components["responses"]["TooSlow"];
             413: components["responses"]["TooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
-            /** @description The items would contradict themselves */
+            /** @description The changed layers cannot be merged */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -7262,23 +7364,23 @@ export interface operations {
     listElections: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7309,24 +7411,24 @@ export interface operations {
     getElection: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description A stream begins after this revision */
+                /** @description Starts the stream after this revision */
                 from?: components["parameters"]["from"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Of a stream, as `from`, which it overrides: the id of the last event that was seen */
+                /** @description The id of the last event received, to resume a stream. Overrides `from` */
                 "Last-Event-ID"?: components["parameters"]["lastEventId"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
                 election: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7362,7 +7464,7 @@ export interface operations {
             header?: never;
             path: {
                 election: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7410,7 +7512,7 @@ export interface operations {
             header?: never;
             path: {
                 election: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7441,16 +7543,16 @@ export interface operations {
     getCandidate: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path: {
                 election: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -7493,18 +7595,18 @@ export interface operations {
     campaign: {
         parameters: {
             query?: {
-                /** @description Whether the session keeps its place in the queue when the time is up */
+                /** @description Whether the session stays in the queue after the wait times out */
                 stay?: components["parameters"]["stay"];
             };
             header: {
-                /** @description The session's secret, shown when it was opened */
+                /** @description The secret returned when the session was created */
                 "Muster-Session-Secret": components["parameters"]["sessionSecret"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
                 election: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -7561,13 +7663,13 @@ export interface operations {
     resign: {
         parameters: {
             query?: {
-                /** @description Who changes it; kept in its history */
+                /** @description The author of the change, recorded in the history */
                 author?: components["parameters"]["author"];
-                /** @description For operators: without the session's secret, and recorded */
+                /** @description Lets an operator act without the session secret. The action is audited */
                 force?: components["parameters"]["force"];
-                /** @description Why it is changed; kept in its history. Of imports and copies, where it comes from if absent */
+                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
-                /** @description Only what was acquired with this token */
+                /** @description Applies only to the claim acquired with this token */
                 token?: components["parameters"]["token"];
             };
             header?: {
@@ -7576,7 +7678,7 @@ export interface operations {
             };
             path: {
                 election: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -7609,16 +7711,16 @@ export interface operations {
     proclaim: {
         parameters: {
             query?: {
-                /** @description Only what was acquired with this token */
+                /** @description Applies only to the claim acquired with this token */
                 token?: components["parameters"]["token"];
             };
             header: {
-                /** @description The session's secret, shown when it was opened */
+                /** @description The secret returned when the session was created */
                 "Muster-Session-Secret": components["parameters"]["sessionSecret"];
             };
             path: {
                 election: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -7665,17 +7767,17 @@ export interface operations {
     exportConfigs: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description Only items whose names begin so */
+                /** @description Includes only items whose names start with this prefix */
                 prefix?: components["parameters"]["prefix"];
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7706,23 +7808,23 @@ export interface operations {
     listGroups: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7753,28 +7855,28 @@ export interface operations {
     getGroup: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description A stream begins after this revision */
+                /** @description Starts the stream after this revision */
                 from?: components["parameters"]["from"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Of a stream, as `from`, which it overrides: the id of the last event that was seen */
+                /** @description The id of the last event received, to resume a stream. Overrides `from` */
                 "Last-Event-ID"?: components["parameters"]["lastEventId"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
                 group: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7807,21 +7909,21 @@ export interface operations {
     getMember: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
                 group: string;
                 id: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7853,13 +7955,13 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The session's secret, shown when it was opened */
+                /** @description The secret returned when the session was created */
                 "Muster-Session-Secret": components["parameters"]["sessionSecret"];
             };
             path: {
                 group: string;
                 id: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7916,13 +8018,13 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The session's secret, shown when it was opened */
+                /** @description The secret returned when the session was created */
                 "Muster-Session-Secret": components["parameters"]["sessionSecret"];
             };
             path: {
                 group: string;
                 id: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7953,25 +8055,25 @@ export interface operations {
     listHistories: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
                 /** @description Only of items that are deleted */
                 deleted?: boolean;
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8004,23 +8106,23 @@ export interface operations {
             query?: {
                 /** @description Only releases with lower numbers */
                 before?: number;
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A hierarchical name; slashes separate segments and are sent as they are */
+                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8051,25 +8153,25 @@ export interface operations {
     rollBackConfig: {
         parameters: {
             query: {
-                /** @description Who changes it; kept in its history */
+                /** @description The author of the change, recorded in the history */
                 author?: components["parameters"]["author"];
-                /** @description Why it is changed; kept in its history. Of imports and copies, where it comes from if absent */
+                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
                 /** @description The number of the release */
                 rollback: number;
             };
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description `*`: only if it does not exist; not together with If-Match */
+                /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
                 "If-None-Match"?: components["parameters"]["ifAbsent"];
-                /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description A hierarchical name; slashes separate segments and are sent as they are */
+                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8114,29 +8216,29 @@ export interface operations {
     importConfigs: {
         parameters: {
             query?: {
-                /** @description Who changes it; kept in its history */
+                /** @description The author of the change, recorded in the history */
                 author?: components["parameters"]["author"];
-                /** @description With what changes in each text, as `unified` */
+                /** @description Includes a diff of each text item in `unified` */
                 diff?: components["parameters"]["diff"];
-                /** @description Only tells what would be done */
+                /** @description Reports the changes without applying them */
                 dryRun?: components["parameters"]["dryRun"];
                 /** @description Which environment of an Apollo export */
                 environment?: string;
                 /** @description What the body is; found out if absent */
                 format?: "auto" | "muster" | "directory" | "nacos" | "consul" | "apollo";
-                /** @description Why it is changed; kept in its history. Of imports and copies, where it comes from if absent */
+                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
-                /** @description `mirror` deletes the items that the source lacks; `merge` (default) lets them be */
+                /** @description `mirror` deletes items missing from the source; `merge` (default) keeps them */
                 mode?: components["parameters"]["mode"];
                 /** @description The folder that the items get into */
                 under?: string;
             };
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8177,11 +8279,11 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The secret of the session that it shall belong to; needed if one is named */
+                /** @description The secret of the owning session. Required if the request names a session */
                 "Muster-Session-Secret"?: components["parameters"]["sessionSecretIfBound"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8192,7 +8294,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description What became of each */
+            /** @description One result per entry */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8224,30 +8326,30 @@ export interface operations {
     findKeys: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
                 /** @description A dotted key, such as `db.url` */
                 key?: string;
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
-                /** @description Lists the keys that begin so; not together with `key` */
+                /** @description Lists the keys with this prefix. Cannot be combined with `key` */
                 prefix?: string;
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description What is known; `truncated` tells that there is more than is looked at */
+            /** @description The result. `truncated` is true if the search reached a limit */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8270,16 +8372,16 @@ export interface operations {
     listListened: {
         parameters: {
             query?: {
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
-                /** @description Only items whose names begin so */
+                /** @description Includes only items whose names start with this prefix */
                 prefix?: components["parameters"]["prefix"];
             };
             header?: never;
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8309,14 +8411,14 @@ export interface operations {
     listListeners: {
         parameters: {
             query?: {
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
             };
             header?: never;
             path: {
-                /** @description A hierarchical name; slashes separate segments and are sent as they are */
+                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8346,23 +8448,23 @@ export interface operations {
     listLocks: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8393,24 +8495,24 @@ export interface operations {
     getLock: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description A stream begins after this revision */
+                /** @description Starts the stream after this revision */
                 from?: components["parameters"]["from"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Of a stream, as `from`, which it overrides: the id of the last event that was seen */
+                /** @description The id of the last event received, to resume a stream. Overrides `from` */
                 "Last-Event-ID"?: components["parameters"]["lastEventId"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
                 lock: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8446,7 +8548,7 @@ export interface operations {
             header?: never;
             path: {
                 lock: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8494,7 +8596,7 @@ export interface operations {
             header?: never;
             path: {
                 lock: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8525,16 +8627,16 @@ export interface operations {
     getLockClaim: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path: {
                 locks: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -8577,18 +8679,18 @@ export interface operations {
     acquireLock: {
         parameters: {
             query?: {
-                /** @description Whether the session keeps its place in the queue when the time is up */
+                /** @description Whether the session stays in the queue after the wait times out */
                 stay?: components["parameters"]["stay"];
             };
             header: {
-                /** @description The session's secret, shown when it was opened */
+                /** @description The secret returned when the session was created */
                 "Muster-Session-Secret": components["parameters"]["sessionSecret"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
                 locks: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -8645,13 +8747,13 @@ export interface operations {
     releaseLock: {
         parameters: {
             query?: {
-                /** @description Who changes it; kept in its history */
+                /** @description The author of the change, recorded in the history */
                 author?: components["parameters"]["author"];
-                /** @description For operators: without the session's secret, and recorded */
+                /** @description Lets an operator act without the session secret. The action is audited */
                 force?: components["parameters"]["force"];
-                /** @description Why it is changed; kept in its history. Of imports and copies, where it comes from if absent */
+                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
-                /** @description Only what was acquired with this token */
+                /** @description Applies only to the claim acquired with this token */
                 token?: components["parameters"]["token"];
             };
             header?: {
@@ -8660,7 +8762,7 @@ export interface operations {
             };
             path: {
                 locks: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -8693,21 +8795,21 @@ export interface operations {
     getMetadata: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A hierarchical name; slashes separate segments and are sent as they are */
+                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8738,21 +8840,21 @@ export interface operations {
     putMetadata: {
         parameters: {
             query?: {
-                /** @description Who changes it; kept in its history */
+                /** @description The author of the change, recorded in the history */
                 author?: components["parameters"]["author"];
-                /** @description Why it is changed; kept in its history. Of imports and copies, where it comes from if absent */
+                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
             };
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description A hierarchical name; slashes separate segments and are sent as they are */
+                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8798,19 +8900,19 @@ export interface operations {
     getProperty: {
         parameters: {
             query: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description Such as `db.url` or `hosts[0]` */
+                /** @description The property key, for example `db.url` or `hosts[0]` */
                 key: components["parameters"]["propertyKey"];
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path: {
-                /** @description A hierarchical name; slashes separate segments and are sent as they are */
+                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8841,23 +8943,23 @@ export interface operations {
     putProperty: {
         parameters: {
             query: {
-                /** @description Who changes it; kept in its history */
+                /** @description The author of the change, recorded in the history */
                 author?: components["parameters"]["author"];
-                /** @description Such as `db.url` or `hosts[0]` */
+                /** @description The property key, for example `db.url` or `hosts[0]` */
                 key: components["parameters"]["propertyKey"];
-                /** @description Why it is changed; kept in its history. Of imports and copies, where it comes from if absent */
+                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
             };
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description A hierarchical name; slashes separate segments and are sent as they are */
+                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8898,23 +9000,23 @@ export interface operations {
     deleteProperty: {
         parameters: {
             query: {
-                /** @description Who changes it; kept in its history */
+                /** @description The author of the change, recorded in the history */
                 author?: components["parameters"]["author"];
-                /** @description Such as `db.url` or `hosts[0]` */
+                /** @description The property key, for example `db.url` or `hosts[0]` */
                 key: components["parameters"]["propertyKey"];
-                /** @description Why it is changed; kept in its history. Of imports and copies, where it comes from if absent */
+                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
             };
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description A hierarchical name; slashes separate segments and are sent as they are */
+                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8948,23 +9050,23 @@ export interface operations {
     listQueues: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8995,23 +9097,23 @@ export interface operations {
     getQueue: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 queue: string;
             };
@@ -9044,13 +9146,13 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The session's secret, shown when it was opened */
+                /** @description The secret returned when the session was created */
                 "Muster-Session-Secret": components["parameters"]["sessionSecret"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 queue: string;
                 session: string;
@@ -9090,11 +9192,11 @@ export interface operations {
                 token: number;
             };
             header: {
-                /** @description The session's secret, shown when it was opened */
+                /** @description The secret returned when the session was created */
                 "Muster-Session-Secret": components["parameters"]["sessionSecret"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 queue: string;
                 session: string;
@@ -9129,11 +9231,11 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 queue: string;
             };
@@ -9174,38 +9276,38 @@ export interface operations {
     listReports: {
         parameters: {
             query?: {
-                /** @description Only those who were last given something older than what there is now */
+                /** @description Includes only clients whose latest revision is out of date */
                 behind?: boolean;
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description Only those who could not apply what they were given last, or that revision */
+                /** @description Includes only clients that failed to apply their latest revision, or the given `revision` */
                 failed?: boolean;
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
-                /** @description Only those who were given this one */
+                /** @description Includes only clients that received this revision */
                 revision?: number;
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A hierarchical name; slashes separate segments and are sent as they are */
+                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page */
+            /** @description A page of delivery reports */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9229,26 +9331,26 @@ export interface operations {
     putReport: {
         parameters: {
             query: {
-                /** @description Why it could not be applied. Absent: it was */
+                /** @description The reason the content could not be applied. Omit it to report success */
                 failed?: string;
-                /** @description Of the content: its `ETag`, without the quotes */
+                /** @description The revision of the content: its `ETag` without the quotes */
                 revision: number;
             };
             header?: {
-                /** @description The name of the client, which no other has: it is shown to whoever asks who follows something, and whoever drains an instance waits for it */
+                /** @description A unique client name. It appears in subscriber lists, and draining an instance waits for named clients */
                 "Muster-Client"?: components["parameters"]["clientName"];
             };
             path: {
-                /** @description A hierarchical name; slashes separate segments and are sent as they are */
+                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description It is known */
+            /** @description The report was recorded */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9273,30 +9375,30 @@ export interface operations {
     listRollouts: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page */
+            /** @description A page of rollouts */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9321,25 +9423,25 @@ export interface operations {
         parameters: {
             query?: {
                 address?: string;
-                /** @description The consumer's name, which its `subset` depends on */
+                /** @description The consumer's name, which determines its `subset` */
                 client?: components["parameters"]["client"];
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description As in `zone=eu,version=2.1` */
+                /** @description The client's labels, for example `zone=eu,version=2.1` */
                 labels?: string;
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A hierarchical name; slashes separate segments and are sent as they are */
+                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9370,39 +9472,39 @@ export interface operations {
     putRollout: {
         parameters: {
             query?: {
-                /** @description Addresses and ranges of clients, with commas, as in `10.1.0.0/16` */
+                /** @description Comma-separated client addresses or ranges, for example `10.1.0.0/16` */
                 addresses?: string;
-                /** @description Who changes it; kept in its history */
+                /** @description The author of the change, recorded in the history */
                 author?: components["parameters"]["author"];
-                /** @description The revision that the item must have: that of what was changed */
+                /** @description The item revision that the new content is based on. It must still be current */
                 base?: number;
-                /** @description Clients by name, with commas */
+                /** @description Comma-separated client names */
                 clients?: string;
-                /** @description Names so many of the clients that wait for the item now */
+                /** @description Targets this many of the named clients currently watching the item */
                 count?: number;
-                /** @description How many clients may say that they could not apply the new content; one more halts the rollout */
+                /** @description The number of clients that may fail to apply the new content. One more failure halts the rollout */
                 failures?: number;
-                /** @description Why it is changed; kept in its history. Of imports and copies, where it comes from if absent */
+                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
-                /** @description The share of the clients, of those that `where` picks if it is there */
+                /** @description The percentage of clients to target, among those matching `where` if given */
                 percent?: number;
-                /** @description Shares in percent with the time until the next, as in `5:10m,25:1h,100`: with 100 it is published for all */
+                /** @description Percentages with durations, for example `5:10m,25:1h,100`. A step of 100 publishes the content to all clients */
                 steps?: string;
-                /** @description A selector over the labels of clients, as in `zone in (a, b), version != 1` */
+                /** @description A selector over client labels, for example `zone in (a, b), version != 1` */
                 where?: string;
             };
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description `*`: only if it does not exist; not together with If-Match */
+                /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
                 "If-None-Match"?: components["parameters"]["ifAbsent"];
-                /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description A hierarchical name; slashes separate segments and are sent as they are */
+                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9413,7 +9515,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The rollout has another content now */
+            /** @description The rollout's content was replaced */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9424,7 +9526,7 @@ export interface operations {
                     "application/json": components["schemas"]["ItemWritten"];
                 };
             };
-            /** @description It has begun */
+            /** @description The rollout was started */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9454,31 +9556,31 @@ export interface operations {
     changeRollout: {
         parameters: {
             query?: {
-                /** @description Who changes it; kept in its history */
+                /** @description The author of the change, recorded in the history */
                 author?: components["parameters"]["author"];
-                /** @description Why it is changed; kept in its history. Of imports and copies, where it comes from if absent */
+                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
                 promote?: boolean;
-                /** @description `paused`: no step follows; `halted`: nobody is given the new content; `running`: it goes on */
+                /** @description `paused` holds the current step; `halted` returns all clients to the published content; `running` resumes the rollout */
                 state?: "running" | "paused" | "halted";
             };
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description A hierarchical name; slashes separate segments and are sent as they are */
+                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description It is so */
+            /** @description The rollout was updated or promoted */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9506,22 +9608,22 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description A hierarchical name; slashes separate segments and are sent as they are */
+                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description It is over */
+            /** @description The rollout was aborted */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9546,23 +9648,23 @@ export interface operations {
     listSchemas: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9593,19 +9695,19 @@ export interface operations {
     getSchema: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 target: string;
             };
@@ -9643,15 +9745,15 @@ export interface operations {
                 scope?: "item" | "prefix";
             };
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description `*`: only if it does not exist; not together with If-Match */
+                /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
                 "If-None-Match"?: components["parameters"]["ifAbsent"];
-                /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 target: string;
             };
@@ -9711,13 +9813,13 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 target: string;
             };
@@ -9750,23 +9852,23 @@ export interface operations {
     listSemaphores: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9797,23 +9899,23 @@ export interface operations {
     getSemaphore: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description A stream begins after this revision */
+                /** @description Starts the stream after this revision */
                 from?: components["parameters"]["from"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Of a stream, as `from`, which it overrides: the id of the last event that was seen */
+                /** @description The id of the last event received, to resume a stream. Overrides `from` */
                 "Last-Event-ID"?: components["parameters"]["lastEventId"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 semaphore: string;
             };
@@ -9849,7 +9951,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 semaphore: string;
             };
@@ -9897,7 +9999,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 semaphore: string;
             };
@@ -9929,15 +10031,15 @@ export interface operations {
     getPermits: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 semaphore: string;
                 session: string;
@@ -9981,17 +10083,17 @@ export interface operations {
     acquirePermits: {
         parameters: {
             query?: {
-                /** @description Whether the session keeps its place in the queue when the time is up */
+                /** @description Whether the session stays in the queue after the wait times out */
                 stay?: components["parameters"]["stay"];
             };
             header: {
-                /** @description The session's secret, shown when it was opened */
+                /** @description The secret returned when the session was created */
                 "Muster-Session-Secret": components["parameters"]["sessionSecret"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 semaphore: string;
                 session: string;
@@ -10049,13 +10151,13 @@ export interface operations {
     releasePermits: {
         parameters: {
             query?: {
-                /** @description Who changes it; kept in its history */
+                /** @description The author of the change, recorded in the history */
                 author?: components["parameters"]["author"];
-                /** @description For operators: without the session's secret, and recorded */
+                /** @description Lets an operator act without the session secret. The action is audited */
                 force?: components["parameters"]["force"];
-                /** @description Why it is changed; kept in its history. Of imports and copies, where it comes from if absent */
+                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
-                /** @description Only what was acquired with this token */
+                /** @description Applies only to the claim acquired with this token */
                 token?: components["parameters"]["token"];
             };
             header?: {
@@ -10063,7 +10165,7 @@ export interface operations {
                 "Muster-Session-Secret"?: components["parameters"]["sessionSecretIfForOneself"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 semaphore: string;
                 session: string;
@@ -10097,31 +10199,31 @@ export interface operations {
     listServices: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description Only services with instances that do not pass, or that are served in spite of it */
+                /** @description Includes only services with unhealthy instances, even if those are still served */
                 failing?: components["parameters"]["failing"];
-                /** @description A stream begins after this revision */
+                /** @description Starts the stream after this revision */
                 from?: components["parameters"]["from"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
-                /** @description Only services with this in their names, whatever its case */
+                /** @description Case-insensitive substring of the service name */
                 search?: string;
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Of a stream, as `from`, which it overrides: the id of the last event that was seen */
+                /** @description The id of the last event received, to resume a stream. Overrides `from` */
                 "Last-Event-ID"?: components["parameters"]["lastEventId"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -10154,19 +10256,19 @@ export interface operations {
     getService: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10174,7 +10276,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description What is set */
+            /** @description The settings */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -10199,15 +10301,15 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description `*`: only if it does not exist; not together with If-Match */
+                /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
                 "If-None-Match"?: components["parameters"]["ifAbsent"];
-                /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10219,7 +10321,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Something was set before */
+            /** @description The settings were replaced */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -10230,7 +10332,7 @@ export interface operations {
                     "application/json": components["schemas"]["Service"];
                 };
             };
-            /** @description Nothing was set before */
+            /** @description The settings were created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -10266,13 +10368,13 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10280,7 +10382,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Nothing is set for it any more */
+            /** @description The settings were reset */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -10305,49 +10407,49 @@ export interface operations {
     listInstances: {
         parameters: {
             query?: {
-                /** @description The consumer's name, which its `subset` depends on */
+                /** @description The consumer's name, which determines its `subset` */
                 client?: components["parameters"]["client"];
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description `compact`: for each an array of id, address, port, weight and zone, without those that are taken out of traffic; no pages */
+                /** @description `compact` returns each instance as an array of id, address, port, weight and zone. It omits instances taken out of traffic and is not paginated */
                 form?: components["parameters"]["form"];
-                /** @description A stream begins after this revision */
+                /** @description Starts the stream after this revision */
                 from?: components["parameters"]["from"];
-                /** @description `passing`: those that new traffic goes to; `warning`: those that pass with a warning, too. All if absent, with those that are taken out of traffic, except in the compact form */
+                /** @description `passing` returns instances that accept new traffic; `warning` also returns those with a warning. The default is all instances, including those taken out of traffic (except in the compact form) */
                 health?: components["parameters"]["health"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
-                /** @description Only those with a port of this name, which the compact form tells */
+                /** @description Includes only instances with this named port. The compact form returns that port */
                 port?: components["parameters"]["port"];
-                /** @description The consumer's region: its other zones are nearer than the rest */
+                /** @description The consumer's region. Its zones are preferred over those in other regions */
                 region?: components["parameters"]["region"];
-                /** @description Leaves out what is farther as long as the nearer are at least this many */
+                /** @description Omits more distant instances if at least this many nearer ones are available */
                 spillBelow?: components["parameters"]["spillBelow"];
-                /** @description At most this many, always the same for a `client`; clients spread over all */
+                /** @description Returns a stable subset of at most this many instances per `client`. Subsets are spread across all instances */
                 subset?: components["parameters"]["subset"];
-                /** @description A tag, or several with commas between that must all be there */
+                /** @description Comma-separated tags. An instance must have all of them */
                 tag?: components["parameters"]["tag"];
                 /** @description A selector over id, address, zone, region, version, tag.NAME and the metadata: `version in (2.0, 2.1), team=cart, !canary` */
                 where?: components["parameters"]["where"];
-                /** @description The consumer's zone: the nearest come first */
+                /** @description The consumer's zone. The nearest instances are listed first */
                 zone?: components["parameters"]["zone"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Of a stream, as `from`, which it overrides: the id of the last event that was seen */
+                /** @description The id of the last event received, to resume a stream. Overrides `from` */
                 "Last-Event-ID"?: components["parameters"]["lastEventId"];
-                /** @description The name of the client, which no other has: it is shown to whoever asks who follows something, and whoever drains an instance waits for it */
+                /** @description A unique client name. It appears in subscriber lists, and draining an instance waits for named clients */
                 "Muster-Client"?: components["parameters"]["clientName"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10381,20 +10483,20 @@ export interface operations {
     getInstance: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
                 id: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10427,12 +10529,12 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description The secret of the session that it shall belong to; needed if one is named */
+                /** @description The secret of the owning session. Required if the request names a session */
                 "Muster-Session-Secret"?: components["parameters"]["sessionSecretIfBound"];
             };
             path: {
                 id: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10444,7 +10546,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It was registered; its lease is renewed */
+            /** @description The instance already existed and its lease was renewed */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -10455,7 +10557,7 @@ export interface operations {
                     "application/json": components["schemas"]["InstanceRegistered"];
                 };
             };
-            /** @description It is registered now */
+            /** @description The instance was registered */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -10490,12 +10592,12 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
             };
             path: {
                 id: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10528,16 +10630,16 @@ export interface operations {
     getDrain: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path: {
                 id: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10569,12 +10671,12 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
                 id: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10609,7 +10711,7 @@ export interface operations {
             header?: never;
             path: {
                 id: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10641,13 +10743,13 @@ export interface operations {
     streamLease: {
         parameters: {
             query?: {
-                /** @description What becomes of the session when the stream is closed: `expire` (default): its ttl begins; `end`: it ends at once */
+                /** @description The effect of closing the stream: `expire` (default) starts the session's TTL; `end` ends the session immediately */
                 onClose?: components["parameters"]["onClose"];
             };
             header?: never;
             path: {
                 id: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10682,7 +10784,7 @@ export interface operations {
             header?: never;
             path: {
                 id: string;
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10729,7 +10831,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10760,12 +10862,12 @@ export interface operations {
     listSubscribers: {
         parameters: {
             query?: {
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
             };
             header?: never;
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10798,7 +10900,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
                 subscriber: string;
@@ -10844,13 +10946,13 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description A namespace's name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10862,7 +10964,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The rest of what is set stays as it was */
+            /** @description The weights were replaced; other settings are unchanged */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -10917,15 +11019,15 @@ export interface operations {
     pollConfigs: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
-                /** @description The name of the client, which no other has: it is shown to whoever asks who follows something, and whoever drains an instance waits for it */
+                /** @description A unique client name. It appears in subscriber lists, and draining an instance waits for named clients */
                 "Muster-Client"?: components["parameters"]["clientName"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path?: never;
@@ -10968,27 +11070,27 @@ export interface operations {
     prometheusTargets: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `passing`: those that new traffic goes to; `warning`: those that pass with a warning, too. All if absent, with those that are taken out of traffic, except in the compact form */
+                /** @description `passing` returns instances that accept new traffic; `warning` also returns those with a warning. The default is all instances, including those taken out of traffic (except in the compact form) */
                 health?: components["parameters"]["health"];
                 /** @description The instances of this one only */
                 namespace?: string;
-                /** @description Only those with a port of this name, which the compact form tells */
+                /** @description Includes only instances with this named port. The compact form returns that port */
                 port?: components["parameters"]["port"];
                 /** @description The instances of this one only; goes with `namespace` */
                 service?: string;
-                /** @description A tag, or several with commas between that must all be there */
+                /** @description Comma-separated tags. An instance must have all of them */
                 tag?: components["parameters"]["tag"];
                 /** @description A selector over id, address, zone, region, version, tag.NAME and the metadata: `version in (2.0, 2.1), team=cart, !canary` */
                 where?: components["parameters"]["where"];
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path?: never;
@@ -11020,21 +11122,21 @@ export interface operations {
     listAllRollouts: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
                 /** @description Only those that are `running`, `paused` or `halted` */
                 state?: "running" | "paused" | "halted";
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path?: never;
@@ -11065,23 +11167,23 @@ export interface operations {
     listAllServices: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description Only services with instances that do not pass, or that are served in spite of it */
+                /** @description Includes only services with unhealthy instances, even if those are still served */
                 failing?: components["parameters"]["failing"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
                 /** @description Only services with this in their names, whatever its case */
                 search?: string;
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path?: never;
@@ -11112,15 +11214,15 @@ export interface operations {
     listSessions: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path?: never;
@@ -11192,11 +11294,11 @@ export interface operations {
     getSession: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path: {
@@ -11230,7 +11332,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The session's secret, shown when it was opened */
+                /** @description The secret returned when the session was created */
                 "Muster-Session-Secret": components["parameters"]["sessionSecret"];
             };
             path: {
@@ -11264,7 +11366,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The session's secret, shown when it was opened */
+                /** @description The secret returned when the session was created */
                 "Muster-Session-Secret": components["parameters"]["sessionSecret"];
             };
             path: {
@@ -11297,11 +11399,11 @@ export interface operations {
     streamSession: {
         parameters: {
             query?: {
-                /** @description What becomes of the session when the stream is closed: `expire` (default): its ttl begins; `end`: it ends at once */
+                /** @description The effect of closing the stream: `expire` (default) starts the session's TTL; `end` ends the session immediately */
                 onClose?: components["parameters"]["onClose"];
             };
             header: {
-                /** @description The session's secret, shown when it was opened */
+                /** @description The secret returned when the session was created */
                 "Muster-Session-Secret": components["parameters"]["sessionSecret"];
             };
             path: {
@@ -11335,25 +11437,25 @@ export interface operations {
         parameters: {
             query?: {
                 children?: string;
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description A stream begins after this revision */
+                /** @description Starts the stream after this revision */
                 from?: components["parameters"]["from"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
                 recursive?: string;
                 stat?: string;
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Of a stream, as `from`, which it overrides: the id of the last event that was seen */
+                /** @description The id of the last event received, to resume a stream. Overrides `from` */
                 "Last-Event-ID"?: components["parameters"]["lastEventId"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
@@ -11397,13 +11499,13 @@ export interface operations {
                 ttlSeconds?: string;
             };
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description `*`: only if it does not exist; not together with If-Match */
+                /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
                 "If-None-Match"?: components["parameters"]["ifAbsent"];
-                /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["fence"];
-                /** @description The secret of the session that it shall belong to; needed if one is named */
+                /** @description The secret of the owning session. Required if the request names a session */
                 "Muster-Session-Secret"?: components["parameters"]["sessionSecretIfBound"];
             };
             path: {
@@ -11459,9 +11561,9 @@ export interface operations {
                 recursive?: string;
             };
             header?: {
-                /** @description `"17"`: only if revision 17 modified it last; `*`: only if it exists */
+                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
                 "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description Only while whoever got this token holds the lock: `orders=4711`; several with commas */
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
@@ -11497,21 +11599,21 @@ export interface operations {
         parameters: {
             query?: {
                 children?: string;
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
                 recursive?: string;
                 stat?: string;
             };
             header?: {
-                /** @description The entity tag that the client has */
+                /** @description The ETag of the client's cached copy */
                 "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30`: a long poll, of a GET with If-None-Match; at most 60 seconds */
+                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
@@ -11521,7 +11623,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description It exists; the headers that a GET would have */
+            /** @description The resource exists. The headers are the same as for GET */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -11543,15 +11645,15 @@ export interface operations {
     listZones: {
         parameters: {
             query?: {
-                /** @description `local` (default): what this node has applied; `linearizable`: all that was acknowledged anywhere before */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description `next` of the page before */
+                /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description How many at most */
+                /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
             };
             header?: {
-                /** @description This node answers once it has applied this revision */
+                /** @description Delays the response until this node has applied the given revision */
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path?: never;
