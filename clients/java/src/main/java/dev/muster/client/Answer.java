@@ -70,7 +70,7 @@ record Answer(URI server, int status, HttpHeaders headers, byte[] body, boolean 
         status,
         problem.get("detail") instanceof String detail
             ? detail
-            : server + " answered " + status + " without saying why",
+            : server + " returned status " + status + " without an error description",
         outcome,
         problem.get("actual") instanceof Long actual ? actual : -1,
         retryAfterMillis(),
@@ -86,7 +86,7 @@ record Answer(URI server, int status, HttpHeaders headers, byte[] body, boolean 
     if (revision < seen) {
       throw new MusterException(
           MusterException.INVALID_ANSWER,
-          "the state of revision " + revision + ", after that of " + seen);
+          "the server returned revision " + revision + ", older than the already seen " + seen);
     }
   }
 

@@ -34,7 +34,7 @@ record BatchAnswer(long revision, Map<String, Snapshot> changed, boolean more) {
         if (!(each instanceof Map<?, ?> item)
             || !(item.get("namespace") instanceof String namespace)
             || !(item.get("name") instanceof String name)) {
-          throw new Json.MalformedException("an item without its name");
+          throw new Json.MalformedException("an item in the response has no name");
         }
         changed.put(Paths.item(namespace, name), snapshot(revision, item));
       }
@@ -47,7 +47,7 @@ record BatchAnswer(long revision, Map<String, Snapshot> changed, boolean more) {
 
   private static Snapshot snapshot(long asOf, Map<?, ?> item) throws Json.MalformedException {
     if (!(item.get("revision") instanceof Long modified) || modified < 0 || modified > asOf) {
-      throw new Json.MalformedException("an item without its revision");
+      throw new Json.MalformedException("an item in the response has no revision");
     }
     if (modified == 0) {
       return Snapshot.absent(asOf);
@@ -61,6 +61,6 @@ record BatchAnswer(long revision, Map<String, Snapshot> changed, boolean more) {
       byte[] content = Base64.getDecoder().decode(base64);
       return new Snapshot(asOf, modified, type, content);
     }
-    throw new Json.MalformedException("an item without its content");
+    throw new Json.MalformedException("an item in the response has no content");
   }
 }

@@ -36,7 +36,7 @@ record Body(Map<String, @Nullable Object> members) {
       if (!(each instanceof Map<?, ?> object)) {
         throw new MusterException(
             MusterException.INVALID_ANSWER,
-            "an answer with something else than objects in '" + name + "'");
+            "expected only objects in the response field '" + name + "'");
       }
       objects.add(new Body(Json.members(object)));
     }
@@ -59,7 +59,8 @@ record Body(Map<String, @Nullable Object> members) {
     Object value = members.get(name);
     if (!type.isInstance(value)) {
       throw new MusterException(
-          MusterException.INVALID_ANSWER, "an answer without '" + name + "', or with another kind");
+          MusterException.INVALID_ANSWER,
+          "the response field '" + name + "' is missing or has the wrong type");
     }
     return type.cast(value);
   }

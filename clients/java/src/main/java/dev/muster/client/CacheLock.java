@@ -49,7 +49,7 @@ final class CacheLock {
       while (!isLocked(channel)) {
         long waited = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos);
         if (waited > Limits.CACHE_LOCK_MILLIS_MAX) {
-          throw new IOException("another process has held its lock for " + waited + " ms");
+          throw new IOException("another process has held the cache lock for " + waited + " ms");
         }
         Thread.sleep(Limits.CACHE_LOCK_TRY_MILLIS);
       }

@@ -88,7 +88,7 @@ final class Calls {
           new MusterException(
               MusterException.CLOSED,
               0,
-              call.method() + " " + call.path() + ": the client was closed meanwhile",
+              call.method() + " " + call.path() + ": the client was closed during the request",
               call.isRead() ? Outcome.NOT_DONE : Outcome.UNKNOWN,
               -1,
               0,
@@ -173,7 +173,7 @@ final class Calls {
         // Whichever server it is for; but one that was asked before may have done it.
         result.completeExceptionally(
             maybeDone
-                ? unsendable.ofUnknownOutcome("an earlier try may have been done")
+                ? unsendable.ofUnknownOutcome("an earlier attempt may have succeeded")
                 : unsendable);
         return;
       }
@@ -189,7 +189,7 @@ final class Calls {
             new MusterException(
                 MusterException.UNAVAILABLE,
                 0,
-                call.method() + " " + call.path() + ": no answer of " + server + ": " + failure,
+                call.method() + " " + call.path() + ": no response from " + server + ": " + failure,
                 outcome(),
                 -1,
                 0,
@@ -223,8 +223,8 @@ final class Calls {
           failure != null
               ? failure.detail()
               : order.isEmpty()
-                  ? "all of " + servers + " asked to be left alone"
-                  : call.method() + " " + call.path() + ": no time is left for it",
+                  ? "all of " + servers + " asked the client to retry later"
+                  : call.method() + " " + call.path() + ": the operation timed out",
           outcome(),
           failure == null ? -1 : failure.actual().orElse(-1),
           servers.pauseMillis(call.kind()),
@@ -306,7 +306,7 @@ final class Calls {
           || pause >= leftMillis()) {
         result.completeExceptionally(
             maybeDone && failure.outcome() != Outcome.UNKNOWN
-                ? failure.ofUnknownOutcome("an earlier try may have been done")
+                ? failure.ofUnknownOutcome("an earlier attempt may have succeeded")
                 : failure);
         return;
       }

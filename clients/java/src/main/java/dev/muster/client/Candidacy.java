@@ -118,7 +118,7 @@ final class Candidacy implements Campaign {
       refusal = why;
       pausing = parts.timer().after(backoff.nextMillis(why.retryAfterMillis()), this::stand);
     }
-    LOG.log(Level.WARNING, this + " does not stand for now: " + why.getMessage());
+    LOG.log(Level.WARNING, this + " cannot join the election, retrying: " + why.getMessage());
   }
 
   private void elected(Held leadership, Proclamation said) {
@@ -153,7 +153,7 @@ final class Candidacy implements Campaign {
               Resource.election(session.namespace(), claim.names().get(0)),
               (before, latest) -> seen(leadership, latest.snapshot()));
     } catch (RuntimeException e) { // the client is closed, or follows as much as it may
-      LOG.log(Level.WARNING, this + " would not notice that it is forced out: " + e.getMessage());
+      LOG.log(Level.WARNING, this + " cannot watch for a forced resignation: " + e.getMessage());
       return;
     }
     Subscription unneeded = following;
@@ -235,7 +235,9 @@ final class Candidacy implements Campaign {
         && !answer.code().equals(MusterException.NOT_HELD)) {
       LOG.log(
           Level.WARNING,
-          this + " could not proclaim: " + answer.exception(Outcome.NOT_DONE).getMessage());
+          this
+              + " could not publish its leader value: "
+              + answer.exception(Outcome.NOT_DONE).getMessage());
     }
   }
 

@@ -58,7 +58,7 @@ record Claim(String namespace, Kind kind, List<String> names, String json) {
     for (String name : names) {
       if (name.isEmpty() || name.indexOf(',') >= 0) {
         throw new MusterException(
-            MusterException.INVALID_NAME, "'" + name + "' is no name of one of the " + what(kind));
+            MusterException.INVALID_NAME, "'" + name + "' is not a valid name for " + what(kind));
       }
     }
     return new Claim(namespace, kind, List.copyOf(new TreeSet<>(names)), json);

@@ -15,9 +15,9 @@ final class ClientName {
   static String checked(String name) {
     if (!VALID.matcher(name).matches()) {
       throw new IllegalArgumentException(
-          "the name of a client is 1 to "
+          "a client name must be 1 to "
               + Limits.CLIENT_NAME_LENGTH_MAX
-              + " visible characters of ASCII, without space and slash");
+              + " visible ASCII characters, without spaces or slashes");
     }
     return name;
   }

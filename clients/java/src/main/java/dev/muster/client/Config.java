@@ -88,7 +88,7 @@ public final class Config {
       properties.load(new StringReader(text()));
     } catch (IOException | IllegalArgumentException e) {
       throw new IllegalStateException(
-          "the content of " + this + " are no properties: " + e.getMessage(), e);
+          "the content of " + this + " is not valid Java properties: " + e.getMessage(), e);
     }
     return new Settings(toString(), properties);
   }

@@ -1,149 +1,165 @@
 package dev.muster.client;
 
+import java.lang.ref.WeakReference;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the servers what became of the contents that this client was given: that all listeners have
- * taken one over, or why one could not. By it they take back what does harm while only some have
- * it. What no server takes down is said again later. Thread-safe.
+ * Reports to the servers whether this client applied a revision of an item. A failure report halts
+ * a rollout. Unacknowledged reports are retried. Thread-safe.
  */
 final class ConfigReports {
+  private record Report(long revision, @Nullable String failure) {}
+
+  /** A report and the listener it came from. Only that listener can withdraw a failure. */
+  private record Verdict(Report report, WeakReference<Object> reporter) {}
+
   private final Muster.Parts parts;
 
-  /** What was said last of each item; guarded by this, with all below. */
-  private final Map<String, Word> latest = new HashMap<>();
+  /** By item. Guarded by this, like the fields below. */
+  private final Map<String, Verdict> latest = new HashMap<>();
 
-  /** What the servers do not know yet, in the order in which it was said. */
-  private final Map<String, Word> unsent = new LinkedHashMap<>();
+  private final Map<String, Report> unsent = new LinkedHashMap<>();
 
-  /** What was sent last, whether it has arrived or not. */
-  private final Map<String, Word> sent = new HashMap<>();
+  /** The last report sent for each item, acknowledged or not. */
+  private final Map<String, Report> sent = new HashMap<>();
 
   private final Set<String> sending = new HashSet<>();
-
-  /**
-   * What became of one revision.
-   *
-   * @param failure of any listener: no other one's success hides it
-   */
-  private record Word(long revision, @Nullable String failure) {}
+  private CompletableFuture<@Nullable Void> idle = CompletableFuture.completedFuture(null);
 
   ConfigReports(Muster.Parts parts) {
     this.parts = parts;
   }
 
-  /**
-   * Runs the listener, and says how it went.
-   *
-   * @param isConfirmed whether a server has told it, not the cache
-   */
-  void changed(ConfigListener listener, Config config, boolean isConfirmed) {
+  /** Runs the listener and reports the outcome, unless the content came from the cache. */
+  void changed(ConfigListener listener, Config config) {
+    String failure = null;
     try {
       listener.changed(config);
-    } catch (RuntimeException | Error failure) {
-      say(config, Texts.cut(String.valueOf(failure), Limits.OUTPUT_BYTES_MAX), isConfirmed);
-      throw failure;
-    }
-    say(config, null, isConfirmed);
-  }
-
-  /** A server has told what listeners knew from the cache only: what came of it counts now. */
-  void confirmed(Config config, boolean isConfirmed) {
-    Word known;
-    synchronized (this) {
-      known = latest.get(config.item());
-    }
-    if (known != null && known.revision == config.revision()) {
-      say(config, known.failure, isConfirmed);
+    } catch (RuntimeException | Error e) {
+      failure = String.valueOf(e);
+      throw e;
+    } finally {
+      record(listener, config.item(), config.revision(), failure);
+      confirmed(config);
     }
   }
 
-  private void say(Config config, @Nullable String failure, boolean isConfirmed) {
-    if (!parts.reportsConfig()) {
-      return;
+  /** Reports the recorded outcome once a server has confirmed the content. */
+  void confirmed(Config config) {
+    if (!config.isStale()) {
+      submit(config.item(), config.revision());
     }
+  }
+
+  /** Reports that a revision was applied, or why it was not. Repeats are not sent. */
+  void report(Object reporter, String item, long revision, @Nullable String failure) {
+    record(reporter, item, revision, failure);
+    submit(item, revision);
+  }
+
+  /** Waits until all reports are acknowledged, at most for the close timeout. */
+  void awaitSent() {
+    CompletableFuture<@Nullable Void> done;
     synchronized (this) {
-      Word before = latest.get(config.item());
-      Word word =
-          before != null && before.revision == config.revision() && before.failure != null
-              ? before
-              : new Word(config.revision(), failure);
-      latest.put(config.item(), word);
-      boolean isNews = // what still waits would else be taken for the last word
-          unsent.containsKey(config.item()) || !word.equals(sent.get(config.item()));
-      if (isConfirmed && isNews) {
-        unsent.put(config.item(), word);
+      done = idle.copy();
+    }
+    done.completeOnTimeout(null, parts.closeTimeoutMillis(), TimeUnit.MILLISECONDS).join();
+  }
+
+  private synchronized void record(
+      Object reporter, String item, long revision, @Nullable String failure) {
+    Verdict before = latest.get(item);
+    boolean anotherFailed =
+        before != null
+            && before.report.revision == revision
+            && before.report.failure != null
+            && before.reporter.get() != reporter;
+    if (!anotherFailed) {
+      String reason =
+          failure == null
+              ? null
+              : Texts.cut(failure.isBlank() ? "Rejected" : failure, Limits.OUTPUT_BYTES_MAX);
+      latest.put(item, new Verdict(new Report(revision, reason), new WeakReference<>(reporter)));
+    }
+  }
+
+  private void submit(String item, long revision) {
+    synchronized (this) {
+      Verdict verdict = latest.get(item);
+      if (!parts.reportsConfig() || verdict == null || verdict.report.revision != revision) {
+        return;
+      }
+      // A queued report is always replaced, or it would arrive last.
+      if (unsent.containsKey(item) || !verdict.report.equals(sent.get(item))) {
+        unsent.put(item, verdict.report);
+        if (idle.isDone()) {
+          idle = new CompletableFuture<>();
+        }
       }
     }
     send();
   }
 
-  /** A few at once; of one item one after the other: the last that arrives is the last said. */
+  /** Sends a few reports at a time, and those of one item in order. */
   private void send() {
-    while (true) {
-      String item = null;
-      Word word = null;
-      synchronized (this) {
-        if (sending.size() < Limits.REPORTS_AT_ONCE_MAX) {
-          for (Map.Entry<String, Word> each : unsent.entrySet()) {
-            if (!sending.contains(each.getKey())) {
-              item = each.getKey();
-              word = each.getValue();
-              break;
-            }
-          }
-        }
-        if (item == null || word == null) {
-          return;
-        }
-        unsent.remove(item);
-        sent.put(item, word);
-        sending.add(item);
-      }
-      send(item, word);
+    for (var next = takeNext(); next != null; next = takeNext()) {
+      String item = next.getKey();
+      Report report = next.getValue();
+      String path = Paths.report(parts.namespace(), item, report.revision, report.failure);
+      Call call =
+          Call.write("PUT", path, null, true).withHeader("Muster-Client", parts.clientName());
+      var unused =
+          parts
+              .calls()
+              .call(call, parts.operationTimeoutMillis())
+              .whenComplete((answer, failed) -> sent(item, report, failed));
     }
   }
 
-  private void send(String item, Word word) {
-    String path = Paths.report(parts.namespace(), item, word.revision, word.failure);
-    Call call = Call.write("PUT", path, null, true).withHeader("Muster-Client", parts.clientName());
-    var unused =
-        parts
-            .calls()
-            .call(call, parts.operationTimeoutMillis())
-            .whenComplete((answer, failed) -> sent(item, word, failed));
+  private synchronized Map.@Nullable Entry<String, Report> takeNext() {
+    for (Map.Entry<String, Report> each : unsent.entrySet()) {
+      if (sending.size() < Limits.REPORTS_AT_ONCE_MAX && sending.add(each.getKey())) {
+        Map.Entry<String, Report> next = Map.Entry.copyOf(each);
+        unsent.remove(next.getKey());
+        sent.put(next.getKey(), next.getValue());
+        return next;
+      }
+    }
+    if (sending.isEmpty()) {
+      idle.complete(null);
+    }
+    return null;
   }
 
-  /** Whether it would be answered the same again: there is no such item any more, for example. */
+  /** Whether a retry would fail in the same way. */
   private static boolean isFinal(MusterException failure) {
-    return (failure.status() >= 400 && failure.status() < 500)
+    return (failure.status() >= 400 && failure.status() < 500 && failure.status() != 429)
         || failure.code().equals(MusterException.CLOSED);
   }
 
-  private void sent(String item, Word word, @Nullable Throwable failed) {
+  private void sent(String item, Report report, @Nullable Throwable failed) {
     if (failed == null || isFinal(Futures.asMuster(failed))) {
       synchronized (this) {
         sending.remove(item);
       }
       send();
-      return;
+    } else {
+      var unused = parts.timer().after(Limits.REPORT_AGAIN_MILLIS, () -> retry(item, report));
     }
-    var unused =
-        parts
-            .timer()
-            .after(
-                Limits.REPORT_AGAIN_MILLIS,
-                () -> {
-                  synchronized (this) {
-                    sending.remove(item);
-                    unsent.putIfAbsent(item, word); // unless there is news of it
-                  }
-                  send();
-                });
+  }
+
+  private void retry(String item, Report report) {
+    synchronized (this) {
+      sending.remove(item);
+      unsent.putIfAbsent(item, report);
+    }
+    send();
   }
 }

@@ -132,7 +132,7 @@ final class DiskCache {
           } catch (IOException | RuntimeException e) {
             LOG.log(
                 failing.add(resource) ? Level.WARNING : Level.DEBUG,
-                "Cannot cache " + resource + " in " + file + "; it is tried again",
+                "Cannot cache " + resource + " in " + file + "; will retry",
                 e);
             return before;
           }
@@ -201,7 +201,7 @@ final class DiskCache {
   private static @Nullable Snapshot read(String resource, Path file) {
     try {
       if (Files.size(file) > Limits.CACHE_FILE_BYTES_MAX) {
-        throw new IOException("it is larger than any file of the cache");
+        throw new IOException("the file exceeds the size limit");
       }
       return decode(resource, Files.readAllBytes(file));
     } catch (NoSuchFileException none) {
@@ -209,7 +209,7 @@ final class DiskCache {
     } catch (IOException | RuntimeException e) {
       LOG.log(
           Level.WARNING,
-          "The cache file " + file + " of " + resource + " is damaged and ignored: " + e);
+          "The cache file " + file + " of " + resource + " is corrupt and was ignored: " + e);
       return null;
     }
   }
@@ -239,12 +239,12 @@ final class DiskCache {
   private static Snapshot decode(String resource, byte[] all) throws IOException {
     int headChars = MAGIC.length() + SHA256_HEX_CHARS + 1;
     if (all.length < headChars) {
-      throw new IOException("it is cut off");
+      throw new IOException("the file is truncated");
     }
     byte[] rest = Arrays.copyOfRange(all, headChars, all.length);
     String head = new String(all, 0, headChars, StandardCharsets.US_ASCII);
     if (!head.equals(MAGIC + sha256(rest) + "\n")) {
-      throw new IOException("its checksum or its format is another one");
+      throw new IOException("checksum mismatch or unknown format");
     }
     String[] lines = new String[4];
     int start = 0;
@@ -257,7 +257,7 @@ final class DiskCache {
       start = end + 1;
     }
     if (!lines[0].equals(resource)) {
-      throw new IOException("it is of " + lines[0]);
+      throw new IOException("the file belongs to " + lines[0]);
     }
     return new Snapshot(
         Long.parseLong(lines[1]),

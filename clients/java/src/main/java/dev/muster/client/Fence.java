@@ -41,7 +41,7 @@ public final class Fence {
     if (!held.isHeld()) {
       throw new MusterException(
           MusterException.STALE_TOKEN,
-          value() + " was lost or released; nothing was sent that is fenced by it");
+          value() + " was lost or released; the fenced request was not sent");
     }
   }
 

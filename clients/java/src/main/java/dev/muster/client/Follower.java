@@ -211,7 +211,7 @@ final class Follower {
     }
     throw new MusterException(
         MusterException.INVALID_ANSWER,
-        resource.path() + ": a server says that what nobody has is unchanged");
+        resource.path() + ": the server returned 304 for a version that this client does not have");
   }
 
   /** Somebody has read this meanwhile: nothing older is to be told any more. */
@@ -241,7 +241,7 @@ final class Follower {
   private void firstIsLate() {
     synchronized (this) {
       if (!closed && view == null) {
-        serveCached("no server has answered within " + Limits.FIRST_ANSWER_MILLIS_MAX + " ms");
+        serveCached("no server responded within " + Limits.FIRST_ANSWER_MILLIS_MAX + " ms");
       }
     }
     var unused = signal();
@@ -271,16 +271,15 @@ final class Follower {
       if (before != null && !before.stale()) {
         outages.warn(
             resource.path()
-                + " cannot be followed for now; what was known at revision "
+                + " cannot be watched; keeping revision "
                 + before.snapshot().asOf()
-                + " stays: "
+                + ": "
                 + latest.getMessage());
         view = new View(before.snapshot(), true);
       } else if (before == null && cached != null) {
         serveCached(String.valueOf(latest.getMessage()));
       } else if (failure == null || !failure.code().equals(latest.code())) {
-        outages.warn(
-            resource.path() + " cannot be followed; it is tried further: " + latest.getMessage());
+        outages.warn(resource.path() + " cannot be watched, retrying: " + latest.getMessage());
       }
       setFailure(latest);
     }

@@ -1,10 +1,13 @@
 package dev.muster.client;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +19,7 @@ final class Followers {
   private final Muster.Parts parts;
   private final Map<String, Follower> byPath = new HashMap<>();
   private final Map<Follower, SinglePoll> ofServices = new HashMap<>();
+  private final Set<EffectiveWatch> effective = new HashSet<>();
   private final BatchPolls ofItems;
   private final OutageLog outages = new OutageLog();
   private boolean closed;
@@ -137,15 +141,10 @@ final class Followers {
     Mailbox<View> mailbox;
     boolean isNew;
     synchronized (this) {
-      if (closed) {
-        throw new IllegalStateException("this client is closed");
-      }
       Follower known = byPath.get(resource.path());
       isNew = known == null;
-      if (isNew && byPath.size() >= Limits.FOLLOWED_MAX) {
-        throw new MusterException(
-            MusterException.LIMIT_EXCEEDED,
-            "one client follows at most " + Limits.FOLLOWED_MAX + " items and services");
+      if (isNew) { // always the case once closed
+        checkCanAdd();
       }
       follower =
           known != null
@@ -173,6 +172,32 @@ final class Followers {
             leave(resource.path(), follower, mailbox);
           }
         });
+  }
+
+  private void checkCanAdd() {
+    if (closed) {
+      throw new IllegalStateException("this client is closed");
+    }
+    if (byPath.size() + effective.size() >= Limits.FOLLOWED_MAX) {
+      throw new MusterException(
+          MusterException.LIMIT_EXCEEDED,
+          "A client can watch at most " + Limits.FOLLOWED_MAX + " resources");
+    }
+  }
+
+  EffectiveWatch watchEffective(
+      EffectiveQuery query, Consumer<EffectiveConfig> listener, ConfigReports reports) {
+    EffectiveWatcher watcher = new EffectiveWatcher(parts, reports, query, listener, this::remove);
+    synchronized (this) {
+      checkCanAdd();
+      effective.add(watcher);
+    }
+    watcher.start();
+    return watcher;
+  }
+
+  private synchronized void remove(EffectiveWatch watch) {
+    effective.remove(watch);
   }
 
   private void start(Follower follower) {
@@ -300,11 +325,14 @@ final class Followers {
 
   void close() {
     List<Follower> all;
+    List<EffectiveWatch> watches;
     synchronized (this) {
       closed = true;
       all = List.copyOf(byPath.values());
+      watches = List.copyOf(effective);
       byPath.clear();
     }
+    watches.forEach(EffectiveWatch::close);
     ofItems.close();
     all.forEach(this::stop);
   }

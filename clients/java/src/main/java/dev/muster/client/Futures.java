@@ -51,7 +51,7 @@ final class Futures {
       throw new MusterException(
           MusterException.INTERRUPTED,
           0,
-          "interrupted while waiting for an answer",
+          "interrupted while waiting for a response",
           MusterException.Outcome.UNKNOWN,
           -1,
           0,

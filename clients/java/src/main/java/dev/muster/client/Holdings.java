@@ -91,7 +91,7 @@ final class Holdings {
     if (!claim.kind().isReentrant() && hasAny(claim.keys())) {
       throw new MusterException(
           MusterException.CLAIM_DIFFERS,
-          "the session has something of " + claim + " already: give that back first");
+          "the session already holds or awaits part of " + claim + "; release it first");
     }
   }
 

@@ -91,7 +91,7 @@ final class Http {
             timeoutMillis,
             () ->
                 answer.completeExceptionally(
-                    new HttpTimeoutException("no answer within " + timeoutMillis + " ms")));
+                    new HttpTimeoutException("no response within " + timeoutMillis + " ms")));
     var unused =
         exchange.whenComplete(
             (response, failure) -> {
@@ -117,7 +117,7 @@ final class Http {
     if (!token.chars().allMatch(c -> c > ' ' && c <= '~')) {
       throw new MusterException(
           MusterException.INVALID_TOKEN,
-          "the token has something else in it than visible characters of ASCII, such as a line"
+          "the token must contain only visible ASCII characters; check for a line"
               + " break or a space");
     }
     return token;

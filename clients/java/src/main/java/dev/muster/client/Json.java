@@ -45,7 +45,7 @@ final class Json {
     Map<String, @Nullable Object> object = json.object(1);
     json.space();
     if (json.at < text.length()) {
-      throw json.malformed("something after the end");
+      throw json.malformed("trailing content");
     }
     return object;
   }
@@ -62,7 +62,7 @@ final class Json {
       Object value = reader.value(1);
       reader.space();
       if (reader.at < json.length()) {
-        throw reader.malformed("something after the end");
+        throw reader.malformed("trailing content");
       }
       return value;
     } catch (MalformedException e) {
@@ -213,7 +213,7 @@ final class Json {
     int digits = digits();
     boolean whole = true;
     if (digits == 0 || (zero && digits > 1)) {
-      throw malformed("no value");
+      throw malformed("expected a value");
     }
     if (skip('.')) {
       whole = false;
@@ -251,7 +251,7 @@ final class Json {
 
   private @Nullable Object word(String word, @Nullable Object value) throws MalformedException {
     if (!text.startsWith(word, at)) {
-      throw malformed("no value");
+      throw malformed("expected a value");
     }
     at += word.length();
     return value;
@@ -265,7 +265,7 @@ final class Json {
 
   private char peek() throws MalformedException {
     if (at >= text.length()) {
-      throw malformed("the end comes too early");
+      throw malformed("unexpected end of input");
     }
     return text.charAt(at);
   }

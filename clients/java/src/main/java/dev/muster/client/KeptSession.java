@@ -199,7 +199,7 @@ final class KeptSession implements Session {
         new MusterException(
             MusterException.UNKNOWN_SESSION,
             this
-                + " is lost: no server has acknowledged a sign of life that was sent within its "
+                + " expired: no heartbeat was acknowledged within its TTL of "
                 + ttlMillis
                 + " ms"));
     return false;
@@ -216,7 +216,7 @@ final class KeptSession implements Session {
       end = why;
       told = List.copyOf(lossMailboxes);
     }
-    LOG.log(Level.WARNING, this + " and all that it holds is lost: " + why.getMessage());
+    LOG.log(Level.WARNING, this + " was lost, with everything it held: " + why.getMessage());
     over(why);
     told.forEach(Mailbox::signal);
     // What others may wait for: the servers may take it for alive a while longer.
@@ -323,7 +323,7 @@ final class KeptSession implements Session {
     synchronized (this) {
       if (campaigns.putIfAbsent(election, candidacy) != null) {
         throw new IllegalStateException(
-            this + " stands for '" + election + "' already: close that campaign first");
+            this + " is already a candidate in '" + election + "'; close that campaign first");
       }
     }
     candidacy.begin();
@@ -336,7 +336,7 @@ final class KeptSession implements Session {
 
   void demandAlive() {
     if (!isAlive()) {
-      throw new MusterException(MusterException.UNKNOWN_SESSION, this + " is over");
+      throw new MusterException(MusterException.UNKNOWN_SESSION, this + " has ended");
     }
   }
 
@@ -438,7 +438,8 @@ final class KeptSession implements Session {
             .whenComplete(
                 (answer, failure) -> {
                   if (answer == null) {
-                    LOG.log(Level.WARNING, this + " may live on until its time is over");
+                    LOG.log(
+                        Level.WARNING, this + " could not be closed and will expire after its TTL");
                   }
                   closed.complete(null);
                 });

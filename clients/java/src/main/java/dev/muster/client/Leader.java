@@ -35,7 +35,7 @@ public record Leader(String session, String owner, long term, Proclamation procl
                 term,
                 Proclamation.of(leader.get("proclamation"))));
       }
-      throw new Json.MalformedException("a leader without session or term");
+      throw new Json.MalformedException("the leader in the response has no session or term");
     } catch (Json.MalformedException e) {
       throw new MusterException(MusterException.INVALID_ANSWER, String.valueOf(e.getMessage()));
     }

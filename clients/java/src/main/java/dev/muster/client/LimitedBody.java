@@ -47,8 +47,7 @@ final class LimitedBody implements BodySubscriber<byte[]> {
         if (subscription != null) {
           subscription.cancel();
         }
-        body.completeExceptionally(
-            new IOException("an answer of more than " + bytesMax + " bytes"));
+        body.completeExceptionally(new IOException("the response exceeds " + bytesMax + " bytes"));
         return;
       }
       byte[] chunk = new byte[buffer.remaining()];

@@ -88,7 +88,7 @@ final class Mailbox<T> {
       asksAgain = true;
     }
     if (isNews) {
-      LOG.log(Level.WARNING, "The executor of a listener does not run it; it is asked again", why);
+      LOG.log(Level.WARNING, "The listener executor rejected a task; retrying", why);
     }
     later.execute(this::askAgain);
   }
@@ -112,7 +112,7 @@ final class Mailbox<T> {
       try {
         deliver();
       } catch (Throwable e) { // an Error too: the next value must still be delivered
-        LOG.log(Level.ERROR, "A listener failed; it will be told of the next change", e);
+        LOG.log(Level.ERROR, "A listener failed; it will still receive the next change", e);
       }
     }
   }

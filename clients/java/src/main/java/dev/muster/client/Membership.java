@@ -64,7 +64,7 @@ public final class Membership implements AutoCloseable {
     CompletableFuture<Answer> said;
     synchronized (this) {
       if (hasLeft) {
-        throw new IllegalStateException(this + " has left");
+        throw new IllegalStateException(this + " has left the group");
       }
       said = next(call);
     }
@@ -101,7 +101,7 @@ public final class Membership implements AutoCloseable {
   private <T> T await(CompletableFuture<T> sent) {
     return session
         .parts()
-        .join(sent, session.parts().operationTimeoutMillis(), () -> this + ": no server answers");
+        .join(sent, session.parts().operationTimeoutMillis(), () -> this + ": no server responded");
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -41,6 +42,7 @@ public final class Muster implements AutoCloseable {
       Executor io,
       Executor listeners,
       String clientName,
+      String labels,
       boolean reportsConfig,
       long operationTimeoutMillis,
       long closeTimeoutMillis,
@@ -135,7 +137,7 @@ public final class Muster implements AutoCloseable {
             () ->
                 new MusterException(
                     MusterException.UNKNOWN_ITEM,
-                    "there is no item '" + item + "' in the namespace '" + namespace() + "'"));
+                    "item '" + item + "' does not exist in namespace '" + namespace() + "'"));
   }
 
   /** Reads an item; empty if it does not exist. */
@@ -173,18 +175,31 @@ public final class Muster implements AutoCloseable {
           if (before != null && before.snapshot().modified() == snapshot.modified()) {
             if (snapshot.exists() && before.stale() != latest.stale()) {
               Config config = new Config(namespace(), item, snapshot, latest.stale());
-              reports.confirmed(config, !latest.stale());
+              reports.confirmed(config);
               listener.staleness(config);
             }
           } else if (snapshot.exists()) {
             Config config = new Config(namespace(), item, snapshot, latest.stale());
-            reports.changed(listener, config, !latest.stale());
+            reports.changed(listener, config);
           } else if (before == null) {
             listener.absent(item, snapshot.asOf(), latest.stale());
           } else {
             listener.deleted(item, snapshot.asOf(), latest.stale());
           }
         });
+  }
+
+  /**
+   * Passes an application's effective configuration to the listener, initially and after each
+   * change. Does not block.
+   *
+   * <p>The listener rejects a version by throwing {@link ConfigRejectedException}. The client then
+   * keeps the last accepted version in its cache and reports the changed layers as failed, which
+   * halts their rollouts. A watch that starts during a canary receives the stable version first.
+   */
+  public EffectiveWatch watchEffective(EffectiveQuery query, Consumer<EffectiveConfig> listener) {
+    open();
+    return followers.watchEffective(query, listener, reports);
   }
 
   /** Writes an item as UTF-8 text. See {@link #put(String, byte[], String, Precondition)}. */
@@ -204,10 +219,7 @@ public final class Muster implements AutoCloseable {
     if (content.length > Limits.CONTENT_BYTES_MAX) {
       throw new MusterException(
           MusterException.LIMIT_EXCEEDED,
-          "the content of an item has at most "
-              + Limits.CONTENT_BYTES_MAX
-              + " bytes, not "
-              + content.length);
+          "an item can have at most " + Limits.CONTENT_BYTES_MAX + " bytes, not " + content.length);
     }
     LongSupplier left = parts.timer.countdown(parts.operationTimeoutMillis);
     Resource resource = Resource.item(namespace(), item);

@@ -38,6 +38,7 @@ public final class MusterBuilder {
   private long operationTimeoutMillis = Limits.OPERATION_TIMEOUT_MILLIS_DEFAULT;
   private long closeTimeoutMillis = Limits.CLOSE_TIMEOUT_MILLIS_DEFAULT;
   private int pollWaitSeconds = Limits.POLL_WAIT_SECONDS_DEFAULT;
+  private boolean reportsConfig = true;
   private @Nullable Timer timer;
   private RandomGenerator random = new java.util.Random();
 
@@ -57,10 +58,11 @@ public final class MusterBuilder {
     String scheme = server.getScheme();
     if (!("http".equals(scheme) || "https".equals(scheme)) || server.getHost() == null) {
       throw new IllegalArgumentException(
-          "a server is named like http://10.0.0.1:8080, not '" + server + "'");
+          "a server URL must look like http://10.0.0.1:8080, not '" + server + "'");
     }
     if (server.getQuery() != null || server.getFragment() != null) {
-      throw new IllegalArgumentException("a server has no query and no fragment: " + server);
+      throw new IllegalArgumentException(
+          "a server URL must not have a query or fragment: " + server);
     }
     servers.add(URI.create(server.toString().replaceAll("/+$", "")));
     if (servers.size() > Limits.SERVERS_MAX) {
@@ -76,14 +78,10 @@ public final class MusterBuilder {
   }
 
   /**
-   * The name by which servers know this client, and tell of it to whoever drains an instance and
-   * waits until all know: 1 to {@value Limits#CLIENT_NAME_LENGTH_MAX} visible characters of ASCII,
-   * without space and slash. No other client that runs may have it. By default it is made of host,
-   * process and chance, and so another one after each start: nothing that stays is sure to tell
-   * apart the processes of a host. Where there is one in each pod, the pod's name does.
-   *
-   * <p>A client with a name of its own that is given a new content before others tells the servers
-   * whether its listeners took it over, or what they threw: what does harm is taken back.
+   * Sets the name that identifies this client in rollouts, delivery reports and drains: 1 to
+   * {@value Limits#CLIENT_NAME_LENGTH_MAX} visible ASCII characters other than a slash, unique
+   * among running clients. The default is the hostname, the process id and a random suffix. A
+   * stable name, such as the pod's, keeps the client in the same canary group across restarts.
    */
   public MusterBuilder clientName(String name) {
     clientName = ClientName.checked(name);
@@ -100,7 +98,7 @@ public final class MusterBuilder {
   public MusterBuilder label(String name, String value) {
     if (!LABEL_NAME.matcher(name).matches() || !LABEL_VALUE.matcher(value).matches()) {
       throw new IllegalArgumentException(
-          "a label is like zone=eu-1a, of letters, digits and . _ - / : @, not '"
+          "a label must look like zone=eu-1a and use only letters, digits and . _ - / : @, not '"
               + name
               + "="
               + value
@@ -177,7 +175,7 @@ public final class MusterBuilder {
   public MusterBuilder pollWait(Duration wait) {
     if (wait.toSeconds() < 1 || wait.toSeconds() > Limits.POLL_WAIT_SECONDS_MAX) {
       throw new IllegalArgumentException(
-          "pollWait is 1 to " + Limits.POLL_WAIT_SECONDS_MAX + " seconds, not " + wait);
+          "pollWait must be 1 to " + Limits.POLL_WAIT_SECONDS_MAX + " seconds, not " + wait);
     }
     pollWaitSeconds = (int) wait.toSeconds();
     return this;
@@ -186,9 +184,15 @@ public final class MusterBuilder {
   private static long millis(String name, Duration timeout) {
     if (timeout.toMillis() < 1 || timeout.toMillis() > Limits.TIMEOUT_MILLIS_MAX) {
       throw new IllegalArgumentException(
-          name + " is 1 to " + Limits.TIMEOUT_MILLIS_MAX + " milliseconds, not " + timeout);
+          name + " must be 1 to " + Limits.TIMEOUT_MILLIS_MAX + " milliseconds, not " + timeout);
     }
     return timeout.toMillis();
+  }
+
+  /** For tests that script every request and timer. */
+  MusterBuilder withoutReports() {
+    reportsConfig = false;
+    return this;
   }
 
   /** For tests: the client's time and its dice. */
@@ -205,7 +209,8 @@ public final class MusterBuilder {
    */
   public Muster build() {
     if (servers.isEmpty()) {
-      throw new IllegalArgumentException("no server: add at least one, http://10.0.0.1:8080");
+      throw new IllegalArgumentException(
+          "at least one server is required, for example http://10.0.0.1:8080");
     }
     Paths.namespace(namespace);
     SystemTimer ownTimer = timer == null ? new SystemTimer() : null;
@@ -218,7 +223,7 @@ public final class MusterBuilder {
       try {
         cache = new DiskCache(cacheDirectory);
       } catch (IOException e) {
-        throw new UncheckedIOException("the cache directory " + cacheDirectory, e);
+        throw new UncheckedIOException("cannot use the cache directory " + cacheDirectory, e);
       }
     }
     List<URI> addresses = new ArrayList<>(servers);
@@ -247,7 +252,8 @@ public final class MusterBuilder {
             io,
             listeners,
             usedName,
-            clientName != null,
+            labels(),
+            reportsConfig,
             operationTimeoutMillis,
             closeTimeoutMillis,
             pollWaitSeconds));

@@ -110,7 +110,7 @@ public final class MusterException extends RuntimeException {
 
   private static String message(String code, int status, String detail, Outcome outcome) {
     return (status == 0 ? code : status + " " + code)
-        + (outcome == Outcome.UNKNOWN ? " (it may have happened, or may yet): " : ": ")
+        + (outcome == Outcome.UNKNOWN ? " (outcome unknown): " : ": ")
         + detail;
   }
 

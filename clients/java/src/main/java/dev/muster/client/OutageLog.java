@@ -23,10 +23,10 @@ final class OutageLog {
 
   /** It can be again, or nobody follows it any more. */
   synchronized void ends(String what) {
-    LOG.log(Level.DEBUG, what + " is followed");
+    LOG.log(Level.DEBUG, "Resumed or stopped watching " + what);
     failing--;
     if (failing == 0) {
-      LOG.log(Level.INFO, "Nothing is left that cannot be followed; the last was " + what);
+      LOG.log(Level.INFO, "No watch is failing any more; the last was " + what);
       warnings = 0;
     }
   }
@@ -35,7 +35,7 @@ final class OutageLog {
     warnings++;
     LOG.log(warnings <= WARNINGS_MAX ? Level.WARNING : Level.DEBUG, message);
     if (warnings == WARNINGS_MAX) {
-      LOG.log(Level.WARNING, "What else cannot be followed for now is logged at DEBUG");
+      LOG.log(Level.WARNING, "Further watch failures in this outage are logged at DEBUG");
     }
   }
 }

@@ -79,7 +79,7 @@ final class Paths {
 
   static String encode(String name, String alsoPlain) {
     if (name.isEmpty()) {
-      throw new IllegalArgumentException("a name has at least one character");
+      throw new IllegalArgumentException("a name must not be empty");
     }
     StringBuilder out = new StringBuilder(name.length() + 8);
     for (byte b : name.getBytes(StandardCharsets.UTF_8)) {

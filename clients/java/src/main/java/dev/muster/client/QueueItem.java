@@ -100,7 +100,8 @@ public final class QueueItem implements AutoCloseable {
 
   private CompletableFuture<?> beginToAcknowledge() {
     if (!held.end()) {
-      throw new MusterException(MusterException.STALE_TOKEN, this + " was given back");
+      throw new MusterException(
+          MusterException.STALE_TOKEN, this + " was already returned to the queue");
     }
     return session
         .releases()
@@ -109,7 +110,7 @@ public final class QueueItem implements AutoCloseable {
             (answer, sessionOver) -> {
               if (answer == null) {
                 throw Futures.asMuster(sessionOver)
-                    .ofUnknownOutcome("the item may be gone, or another one gets it");
+                    .ofUnknownOutcome("the item was either acknowledged or will be redelivered");
               }
               // Stale is what was acknowledged by a request whose answer was lost: nobody else can
               // have it as long as the session lives.

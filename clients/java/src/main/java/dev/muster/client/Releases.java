@@ -102,6 +102,6 @@ final class Releases {
     return parts.join(
         done,
         parts.operationTimeoutMillis(),
-        () -> what + " is still being released: no server answers");
+        () -> what + " is still being released: no server responded");
   }
 }

@@ -76,8 +76,7 @@ record Resource(String path, String item, String absence, Reader reader) {
   /** Without its revision nothing could be told of content, nor whether it is the same later. */
   private static MusterException untagged(Answer answer) {
     return new MusterException(
-        MusterException.INVALID_ANSWER,
-        answer.server() + " gives content without an entity tag that Muster has made");
+        MusterException.INVALID_ANSWER, answer.server() + " returned content without a valid ETag");
   }
 
   /**

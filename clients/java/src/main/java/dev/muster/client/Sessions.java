@@ -30,7 +30,7 @@ final class Sessions {
         || seconds < Limits.SESSION_TTL_SECONDS_MIN
         || seconds > Limits.SESSION_TTL_SECONDS_MAX) {
       throw new IllegalArgumentException(
-          "a session's time to live is "
+          "the session TTL must be "
               + Limits.SESSION_TTL_SECONDS_MIN
               + " to "
               + Limits.SESSION_TTL_SECONDS_MAX
@@ -71,7 +71,7 @@ final class Sessions {
     if (all.size() >= Limits.SESSIONS_MAX) {
       throw new MusterException(
           MusterException.LIMIT_EXCEEDED,
-          "one client has at most " + Limits.SESSIONS_MAX + " sessions open");
+          "a client can have at most " + Limits.SESSIONS_MAX + " sessions open");
     }
   }
 
@@ -100,7 +100,7 @@ final class Sessions {
     try {
       Futures.join(done);
     } catch (MusterException interrupted) {
-      LOG.log(Level.WARNING, "Closing was interrupted; sessions run out by themselves");
+      LOG.log(Level.WARNING, "Closing was interrupted; open sessions will expire after their TTL");
     } finally {
       timeout.cancel();
     }

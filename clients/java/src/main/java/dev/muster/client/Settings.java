@@ -32,11 +32,11 @@ public final class Settings {
   }
 
   public int getInt(String key, int otherwise) {
-    return typed(key, otherwise, Integer::parseInt, "a whole number of 32 bits");
+    return typed(key, otherwise, Integer::parseInt, "a 32-bit integer");
   }
 
   public long getLong(String key, long otherwise) {
-    return typed(key, otherwise, Long::parseLong, "a whole number of 64 bits");
+    return typed(key, otherwise, Long::parseLong, "a 64-bit integer");
   }
 
   public double getDouble(String key, double otherwise) {

@@ -17,7 +17,7 @@ final class Waits {
    */
   static long millis(Duration max) {
     if (max.isNegative() || max.isZero()) {
-      throw new IllegalArgumentException("a wait is longer than 0, not " + max);
+      throw new IllegalArgumentException("the wait must be positive, not " + max);
     }
     Duration most = Duration.ofMillis(Limits.CLAIM_MILLIS_MAX);
     return max.compareTo(most) > 0 ? most.toMillis() : Math.max(1, max.toMillis());

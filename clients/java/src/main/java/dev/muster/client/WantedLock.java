@@ -13,7 +13,7 @@ record WantedLock(KeptSession session, List<String> names, Collection<String> sh
     implements Lock {
   static WantedLock of(KeptSession session, List<String> names) {
     if (names.isEmpty()) {
-      throw new IllegalArgumentException("no lock is named");
+      throw new IllegalArgumentException("at least one lock name is required");
     }
     WantedLock lock = new WantedLock(session, names, List.of());
     lock.claim(); // whose names are checked
@@ -25,7 +25,7 @@ record WantedLock(KeptSession session, List<String> names, Collection<String> sh
     SortedSet<String> all = new TreeSet<>(shared);
     all.addAll(some.length == 0 ? names : List.of(some));
     if (!names.containsAll(all)) {
-      throw new IllegalArgumentException(all + " are not all of the locks " + names);
+      throw new IllegalArgumentException(all + " must be a subset of the locks " + names);
     }
     return new WantedLock(session, names, all);
   }

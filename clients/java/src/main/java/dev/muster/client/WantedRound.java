@@ -51,7 +51,7 @@ record WantedRound(KeptSession session, Claim claim) implements DoubleBarrier {
               .join(
                   session.releases().end(claim, held.byKey(), call),
                   session.parts().answerMillis(call),
-                  () -> this + " is still being left: no server answers");
+                  () -> this + ": leaving is still in progress because no server responded");
       if (!answer.isDone()) {
         throw answer.exception(Outcome.NOT_DONE);
       }

@@ -34,7 +34,7 @@ public final class WorkQueue {
     if (content.length > Limits.QUEUE_ITEM_BYTES_MAX) {
       throw new MusterException(
           MusterException.LIMIT_EXCEEDED,
-          "an item of a queue has at most "
+          "a queue item can have at most "
               + Limits.QUEUE_ITEM_BYTES_MAX
               + " bytes, not "
               + content.length);

@@ -34,7 +34,12 @@ class BatchTest {
 
   @BeforeEach
   void open() {
-    client = Muster.builder().server(server.uri()).with(timer, new FixedRandom(0)).build();
+    client =
+        Muster.builder()
+            .withoutReports()
+            .server(server.uri())
+            .with(timer, new FixedRandom(0))
+            .build();
   }
 
   @AfterEach

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a client with a name of its own says of the contents that it is given. */
+/** Delivery reports for item listeners. */
 @Timeout(60)
 class ConfigReportsTest {
   private static final FakeServer.Told KEPT = FakeServer.json(200, 8, "{}");
@@ -42,6 +42,18 @@ class ConfigReportsTest {
       awaitReport(server, "and that it is well", "a?revision=12");
       assertEquals(failure, reports(server).get(reports(server).size() - 2), "the last word");
       server.always(KEPT);
+    }
+  }
+
+  @Test
+  void reportsUnderTheDefaultName() throws Exception {
+    try (FakeServer server = new FakeServer();
+        Muster client = Muster.connect(server.uri())) {
+      client.listen("a", config -> {});
+      server.tellWhoever(Asked::isBatch, FakeServer.item(7, "good"));
+      awaitReport(server, "the report", "a?revision=7");
+      Asked report = server.asked().stream().filter(ConfigReportsTest::isReport).findAny().get();
+      assertEquals(server.asked(0).header("Muster-Client"), report.header("Muster-Client"));
     }
   }
 

@@ -10,7 +10,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Map;
 
 /** Somebody with curl, who knows nothing of the client. */
-record Curl(URI server) {
+public record Curl(URI server) {
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -19,7 +19,7 @@ record Curl(URI server) {
    *
    * @param headers names and values
    */
-  HttpResponse<String> send(String method, String path, String body, String... headers) {
+  public HttpResponse<String> send(String method, String path, String body, String... headers) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(server + "/api/v1/" + path))
             .method(method, BodyPublishers.ofString(body));
@@ -36,7 +36,7 @@ record Curl(URI server) {
     }
   }
 
-  Map<String, Object> get(String path) {
+  public Map<String, Object> get(String path) {
     HttpResponse<String> answer = send("GET", path, "");
     try {
       return Json.object(answer.body().getBytes(java.nio.charset.StandardCharsets.UTF_8));

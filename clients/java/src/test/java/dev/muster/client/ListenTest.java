@@ -61,7 +61,7 @@ class ListenTest {
   }
 
   private Muster client(FakeServer... servers) {
-    MusterBuilder builder = Muster.builder().with(timer, new FixedRandom(0));
+    MusterBuilder builder = Muster.builder().withoutReports().with(timer, new FixedRandom(0));
     for (FakeServer server : servers) {
       builder.server(server.uri());
     }
@@ -72,6 +72,7 @@ class ListenTest {
   private Muster cachingClient(Path directory) {
     client =
         Muster.builder()
+            .withoutReports()
             .with(timer, new FixedRandom(0))
             .server(one.uri())
             .cacheDirectory(directory)

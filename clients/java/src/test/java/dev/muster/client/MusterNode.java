@@ -11,6 +11,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
@@ -70,6 +71,7 @@ public final class MusterNode {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-Dmuster.node.name=n1",
+                "-Dmuster.secrets.keys=test:" + Base64.getEncoder().encodeToString(new byte[32]),
                 "-Dmuster.data.dir=" + directory.resolve("data"),
                 "-Dquarkus.http.host=127.0.0.1",
                 "-Dquarkus.http.port=" + port,

@@ -71,7 +71,7 @@ class TokenTest {
         MusterException failure =
             assertThrows(MusterException.class, () -> client.instances("cart"));
         assertEquals(MusterException.INVALID_TOKEN, failure.code());
-        assertTrue(failure.getMessage().contains("the token has something else in it"));
+        assertTrue(failure.getMessage().contains("only visible ASCII"));
         StringWriter all = new StringWriter();
         failure.printStackTrace(new PrintWriter(all));
         assertFalse(all.toString().contains("secret"), all.toString());

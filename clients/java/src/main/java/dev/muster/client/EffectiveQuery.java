@@ -1,0 +1,67 @@
+package dev.muster.client;
+
+import java.util.List;
+
+/** Selects the items that the server merges into an effective configuration. Immutable. */
+public final class EffectiveQuery {
+  private final String app;
+  private final List<String> profiles;
+  private final List<String> items;
+  private final List<String> extensions;
+
+  private EffectiveQuery(
+      String app, List<String> profiles, List<String> items, List<String> extensions) {
+    this.app = app;
+    this.profiles = List.copyOf(profiles);
+    this.items = List.copyOf(items);
+    this.extensions = List.copyOf(extensions);
+  }
+
+  /** Selects the namespace's defaults and the items of an application. */
+  public static EffectiveQuery ofApp(String app) {
+    return new EffectiveQuery(app, List.of(), List.of(), List.of());
+  }
+
+  /** Selects only these items; see {@link #withItems}. */
+  public static EffectiveQuery ofItems(List<String> items) {
+    return ofApp("application").withExtensions(List.of()).withItems(items);
+  }
+
+  /** Sets the active profiles. A later profile overrides an earlier one. */
+  public EffectiveQuery withProfiles(List<String> newProfiles) {
+    return new EffectiveQuery(app, newProfiles, items, extensions);
+  }
+
+  /**
+   * Adds items and their profile siblings below the application's own. An item must exist unless
+   * its name is followed by {@code ?}.
+   */
+  public EffectiveQuery withItems(List<String> newItems) {
+    return new EffectiveQuery(app, profiles, newItems, extensions);
+  }
+
+  /** Restricts the application's items to these file extensions, lowest precedence first. */
+  public EffectiveQuery withExtensions(List<String> newExtensions) {
+    return new EffectiveQuery(
+        app, profiles, items, newExtensions.isEmpty() ? List.of("none") : newExtensions);
+  }
+
+  boolean hasRequiredItems() {
+    return items.stream().anyMatch(item -> !item.endsWith("?"));
+  }
+
+  /** Omits unused parameters, because older servers reject the ones they do not know. */
+  String path(String namespace) {
+    return Paths.namespace(namespace)
+        + "/effective/"
+        + Paths.encode(app, "/")
+        + "?resolve=false"
+        + parameter("profile", profiles)
+        + parameter("items", items)
+        + parameter("extensions", extensions);
+  }
+
+  private static String parameter(String name, List<String> values) {
+    return values.isEmpty() ? "" : "&" + name + "=" + Paths.encode(String.join(",", values), ",/");
+  }
+}

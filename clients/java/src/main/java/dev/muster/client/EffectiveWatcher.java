@@ -1,0 +1,242 @@
+package dev.muster.client;
+
+import dev.muster.client.EffectiveConfig.Layer;
+import dev.muster.client.EffectivePoll.State;
+import dev.muster.client.EffectivePoll.Version;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Offers each version of an effective configuration to a listener, caches the accepted ones and
+ * reports the outcome per layer. The mailbox serializes access to the mutable fields.
+ */
+final class EffectiveWatcher implements EffectiveWatch {
+  private static final Logger LOG = System.getLogger(EffectiveWatcher.class.getName());
+  private static final int INVALID_QUERY = 400;
+  private static final int FORBIDDEN = 403;
+  private static final int UNMERGEABLE = 422;
+
+  private final Muster.Parts parts;
+  private final ConfigReports reports;
+  private final String path;
+  private final String cacheKey;
+  private final Consumer<EffectiveConfig> listener;
+  private final Consumer<EffectiveWatch> onClose;
+  private final Mailbox<State> mailbox;
+  private final EffectivePoll poll;
+  private final CompletableFuture<@Nullable Void> ready = new CompletableFuture<>();
+  private @Nullable EffectiveConfig accepted;
+
+  EffectiveWatcher(
+      Muster.Parts parts,
+      ConfigReports reports,
+      EffectiveQuery query,
+      Consumer<EffectiveConfig> listener,
+      Consumer<EffectiveWatch> onClose) {
+    this.parts = parts;
+    this.reports = reports;
+    this.path = query.path(parts.namespace());
+    this.cacheKey = path + "#" + parts.labels(); // Labels select variants.
+    this.listener = listener;
+    this.onClose = onClose;
+    this.mailbox = parts.mailbox(this::state, this::receive);
+    this.poll = new EffectivePoll(parts, query, mailbox::signal);
+  }
+
+  void start() {
+    Snapshot cached = readCache();
+    if (cached != null) {
+      parts.calls().saw(cached.asOf());
+      var unused = parts.timer().after(Limits.FIRST_ANSWER_MILLIS_MAX, poll::markOverdue);
+    }
+    poll.poll();
+  }
+
+  private @Nullable State state() {
+    return poll.state();
+  }
+
+  private void receive(@Nullable State previous, State latest) {
+    Version version = latest.version();
+    MusterException failure = latest.failure();
+    MusterException earlier = previous == null ? null : previous.failure();
+    if (version != null && (previous == null || version != previous.version())) {
+      deliver(version);
+    } else if (earlier != null
+        && failure == null
+        && version != null
+        && version.config().equals(accepted)) {
+      report(version.config(), null); // Supersedes a report about an unmergeable canary.
+    }
+    if (failure != null) {
+      if (earlier == null || !earlier.code().equals(failure.code())) {
+        LOG.log(Level.WARNING, "Cannot load " + path + ", retrying: " + failure.getMessage());
+      }
+      recover(failure);
+    } else if (earlier != null) {
+      LOG.log(Level.INFO, "Resumed watching " + path);
+    }
+  }
+
+  private void deliver(Version version) {
+    if (accepted == null && version.config().layers().stream().anyMatch(Layer::isCanary)) {
+      // Begin where the running instances did, so that the canary is judged as an update.
+      fetchStable().ifPresent(this::apply);
+    }
+    String rejection = apply(version);
+    if (accepted == null && !ready.isDone() && !offerCached()) {
+      writeCache(version); // With no good version to keep, an offline start should see this one.
+    }
+    report(version.config(), rejection);
+    if (accepted == null) {
+      reports.awaitSent(); // The application may be about to exit.
+    }
+    ready.complete(null);
+  }
+
+  private void recover(MusterException failure) {
+    if (failure.status() == UNMERGEABLE || failure.status() == FORBIDDEN) {
+      // A canary may be unreadable, or include a missing item or a withheld secret.
+      fetchStable()
+          .ifPresent(
+              stable -> {
+                reportUnmergeableCanaries(stable.config(), failure);
+                if (!ready.isDone()) {
+                  apply(stable);
+                  ready.complete(null);
+                }
+              });
+    }
+    if (failure.status() == UNMERGEABLE) {
+      ready.completeExceptionally(failure);
+    } else if (!ready.isDone() && offerCached()) {
+      ready.complete(null);
+    } else if (failure.status() == INVALID_QUERY) {
+      ready.completeExceptionally(failure);
+    }
+  }
+
+  /** Offers a version and caches it if accepted. Returns the reason for a rejection. */
+  private @Nullable String apply(Version version) {
+    String rejection = offer(version.config());
+    if (rejection == null) {
+      writeCache(version);
+    }
+    return rejection;
+  }
+
+  private @Nullable String offer(EffectiveConfig config) {
+    try {
+      listener.accept(config);
+      accepted = config;
+      return null;
+    } catch (ConfigRejectedException e) {
+      LOG.log(Level.ERROR, "Rejected configuration " + config.layers() + ": " + e.getMessage());
+      return String.valueOf(e.getMessage());
+    } catch (RuntimeException | Error e) {
+      LOG.log(Level.ERROR, "The listener failed on configuration " + config.layers(), e);
+      // The message could disclose a secret to the readers of another layer's reports.
+      return e.getClass().getName();
+    }
+  }
+
+  /** Returns whether the cache had a version to offer. */
+  private boolean offerCached() {
+    Snapshot cached = readCache();
+    if (cached != null) {
+      offer(EffectiveConfig.decode(cached.content(), true));
+    }
+    return cached != null;
+  }
+
+  private void report(EffectiveConfig config, @Nullable String rejection) {
+    List<Layer> running = accepted == null ? List.of() : accepted.layers();
+    for (Layer layer : config.layers()) {
+      reports.report(
+          this, layer.item(), layer.revision(), running.contains(layer) ? null : rejection);
+    }
+  }
+
+  /**
+   * The stable layers merge, so a canary is at fault. Its revision is found by reading the item.
+   */
+  private void reportUnmergeableCanaries(EffectiveConfig stable, MusterException failure) {
+    List<Layer> running = accepted == null ? List.of() : accepted.layers();
+    for (Layer layer : stable.layers()) {
+      fetch(Paths.item(parts.namespace(), layer.item()))
+          .filter(item -> item.headers().firstValue("Muster-Rollout").isPresent())
+          .map(item -> new Layer(layer.item(), item.etag(), true, layer.isSecret()))
+          // Check again: the fault may have been in a stable item that was just fixed.
+          .filter(canary -> !running.contains(canary) && stillFails())
+          .ifPresent(
+              canary ->
+                  reports.report(
+                      this,
+                      canary.item(),
+                      canary.revision(),
+                      "Cannot be merged: " + failure.code()));
+    }
+  }
+
+  private boolean stillFails() {
+    return fetch(path).filter(answer -> decode(answer).isEmpty()).isPresent();
+  }
+
+  private Optional<Version> fetchStable() {
+    return fetch(path + "&rollouts=false").flatMap(EffectiveWatcher::decode);
+  }
+
+  private static Optional<Version> decode(Answer answer) {
+    try {
+      return answer.status() == 200
+          ? Optional.of(Version.of(answer.revision(), answer.body()))
+          : Optional.empty();
+    } catch (MusterException unusable) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns empty if no server responds. */
+  private Optional<Answer> fetch(String resource) {
+    return parts
+        .calls()
+        .round(Call.get(resource), parts.operationTimeoutMillis())
+        .handle((answer, failure) -> Optional.ofNullable(answer))
+        .join();
+  }
+
+  private @Nullable Snapshot readCache() {
+    DiskCache cache = parts.cache();
+    return cache == null ? null : cache.read(cacheKey);
+  }
+
+  private void writeCache(Version version) {
+    DiskCache cache = parts.cache();
+    if (cache != null) {
+      cache.writeFollowed(cacheKey, version.raw());
+    }
+  }
+
+  @Override
+  public CompletableFuture<@Nullable Void> ready() {
+    return ready.copy();
+  }
+
+  @Override
+  public Optional<MusterException> failure() {
+    return Optional.ofNullable(state()).map(State::failure);
+  }
+
+  @Override
+  public void close() {
+    mailbox.close();
+    poll.close();
+    onClose.accept(this);
+    ready.completeExceptionally(new MusterException(MusterException.CLOSED, "The watch is closed"));
+  }
+}

@@ -1,0 +1,111 @@
+package dev.muster.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.muster.client.FakeServer.Told;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The wire behaviour of an effective configuration watch. */
+@Timeout(60)
+class EffectiveWatchTest extends ServedTest {
+  private final List<String> accepted = new CopyOnWriteArrayList<>();
+
+  private EffectiveWatch watch() {
+    return client.watchEffective(
+        EffectiveQuery.ofApp("cart").withProfiles(List.of("prod", "eu")),
+        config -> {
+          String value = config.properties().get("retries").value();
+          accepted.add(Integer.toString(Integer.parseInt(value)));
+        });
+  }
+
+  private static Told version(long clusterRevision, long itemRevision, String retries) {
+    String json =
+        """
+        {"layers":[{"item":"a.yaml","revision":%d}],"ignored":[],
+         "properties":[{"key":"retries","value":"%s","item":"a.yaml"}]}""";
+    return FakeServer.json(200, clusterRevision, json.formatted(itemRevision, retries))
+        .with("ETag", "\"v" + itemRevision + "\"");
+  }
+
+  private void respond(String expectedTag, Told response) throws InterruptedException {
+    server.tellWhoever(
+        asked ->
+            asked.method().equals("GET")
+                && Objects.equals(expectedTag, asked.header("If-None-Match")),
+        response);
+  }
+
+  private void expectReport(String query) throws InterruptedException {
+    server.tellWhoever(
+        asked -> asked.path().endsWith("/reports/a.yaml?" + query), FakeServer.json(200, 1, "{}"));
+  }
+
+  @Test
+  void followsOpaqueTagsBackAndReportsFailuresWithoutTheirMessage() throws Exception {
+    watch();
+    respond(null, version(7, 7, "3"));
+    expectReport("revision=7");
+    respond("\"v7\"", version(9, 9, "hunter2"));
+    expectReport("revision=9&failed=java.lang.NumberFormatException");
+    respond("\"v9\"", version(12, 7, "3"));
+    expectReport("revision=7");
+    assertEquals(List.of("3", "3"), accepted);
+    assertEquals(
+        "/api/v1/namespaces/shop/effective/cart?resolve=false&profile=prod,eu",
+        server.asked(0).path());
+  }
+
+  @Test
+  void ignoresAnOlderClusterStateAndRecovers() throws Exception {
+    EffectiveWatch watch = watch();
+    respond(null, version(7, 7, "3"));
+    expectReport("revision=7");
+    respond("\"v7\"", version(5, 5, "1"));
+    Await.until("the failure", () -> watch.failure().isPresent());
+    assertEquals(MusterException.INVALID_ANSWER, watch.failure().orElseThrow().code());
+
+    timer.advance(Limits.BACKOFF_BASE_MILLIS);
+    respond(null, version(8, 8, "4"));
+    expectReport("revision=8");
+    assertEquals(List.of("3", "4"), accepted);
+    assertEquals(Optional.empty(), watch.failure());
+  }
+
+  @Test
+  void aWithheldSecretIsAnError() throws Exception {
+    for (String marker :
+        List.of(
+            "\"withheld\":true,\"reason\":\"\"",
+            "\"reason\":\"it is secret, and you may not reveal it\"")) {
+      server.always(
+          FakeServer.json(
+              200,
+              7,
+              "{\"layers\":[],\"properties\":[],\"ignored\":[{\"item\":\"db.yaml\","
+                  + marker
+                  + "}]}"));
+      try (EffectiveWatch watch = watch()) {
+        Await.until("the failure", () -> watch.failure().isPresent());
+        assertEquals("not-allowed", watch.failure().orElseThrow().code());
+        assertFalse(watch.ready().isDone());
+      }
+    }
+  }
+
+  @Test
+  void closingTheClientEndsTheWait() {
+    EffectiveWatch watch = watch();
+    client.close();
+    assertEquals(
+        MusterException.CLOSED,
+        assertThrows(MusterException.class, () -> Futures.join(watch.ready())).code());
+  }
+}
