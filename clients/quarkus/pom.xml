@@ -26,7 +26,6 @@
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
 
     <quarkus.version>3.34.1</quarkus.version>
-    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <jspecify.version>1.0.0</jspecify.version>
     <error-prone.version>2.42.0</error-prone.version>
     <nullaway.version>0.12.10</nullaway.version>
@@ -67,16 +66,6 @@
       <groupId>dev.muster</groupId>
       <artifactId>muster-client</artifactId>
       <version>${project.version}</version>
-    </dependency>
-    <!-- Items in YAML and JSON. -->
-    <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
-      <version>${snakeyaml-engine.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
     </dependency>
     <!-- Provided by the application. Each integration is active only if its library is present. -->
     <dependency>

@@ -18,15 +18,13 @@ import java.util.function.Function;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * How to reach a namespace. Whoever asks for the same connection gets the same client: one is
- * enough for a process, and what it knows outlives a restart in development mode. Clients have
- * daemon threads only; they are closed, and so deregister, when the process ends in good order.
+ * The settings for reaching a namespace. Equal connections share one client, which survives a live
+ * reload in dev mode. Clients use only daemon threads and are closed when the JVM shuts down.
  *
- * @param servers addresses of the cluster's nodes, at least one
- * @param cacheDirectory where the last known contents are kept
- * @param token that the nodes let this program in by; empty if they let in anybody
- * @param clientName the same after each start of this program, and of no other
- * @param labels that it says of itself
+ * @param servers the URLs of the cluster's nodes, at least one
+ * @param token empty if the cluster does not require authentication
+ * @param clientName a unique name that is stable across restarts
+ * @param labels select rollouts and variants
  */
 public record Connection(
     List<URI> servers,
@@ -103,7 +101,7 @@ public record Connection(
         labels.put(label.substring(0, equals).strip(), label.substring(equals + 1).strip());
       } else if (!label.isBlank()) {
         throw new IllegalArgumentException(
-            LABELS + " takes labels like zone=eu-1a,version=2, not '" + label + "'");
+            LABELS + " must be a list such as zone=eu-1a,version=2, not '" + label + "'");
       }
     }
     return labels;
@@ -122,7 +120,7 @@ public record Connection(
       return URI.create(address);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          URL + " takes addresses like http://10.0.0.1:8080, not '" + address + "'", e);
+          URL + " must list URLs such as http://10.0.0.1:8080, not '" + address + "'", e);
     }
   }
 
@@ -149,7 +147,7 @@ public record Connection(
           token.ifPresent(builder::token);
           clientName.ifPresent(builder::clientName);
           labels.forEach(builder::label);
-          LOG.log(Level.DEBUG, () -> "A client of " + connection);
+          LOG.log(Level.DEBUG, () -> "Creating a client for " + connection);
           return builder.build();
         });
   }

@@ -1,16 +1,14 @@
 package dev.muster.quarkus;
 
-import dev.muster.client.Muster;
 import dev.muster.client.MusterNode;
-import dev.muster.client.Precondition;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * A real node that is ready and has a configuration before the program of the test starts. The
- * program is told its process id, to kill it.
+ * Starts a node with configuration and a bad canary in progress before the test application starts.
+ * The application gets its process id, to kill it.
  */
 public final class RealNode implements QuarkusTestResourceLifecycleManager {
   private MusterNode node;
@@ -20,14 +18,14 @@ public final class RealNode implements QuarkusTestResourceLifecycleManager {
     try {
       Path directory = Files.createTempDirectory("muster-quarkus-it");
       node = new MusterNode(directory).start();
-      try (Muster operator = Muster.builder().server(node.uri()).namespace("shop").build()) {
-        operator.createNamespace();
-        operator.put(
-            "checkout/application.yaml",
-            "shop: {greeting: hello, retries: 3}",
-            "application/yaml",
-            Precondition.none());
-      }
+      new Operator(node.uri(), "shop")
+          .createNamespace()
+          .put("checkout/application.yaml", "shop: {greeting: hello, retries: 3}")
+          .put(
+              "application.properties",
+              "stock.timeout=5s\nstock.hosts=z\nstock.limits.eu=9\nshop.banner=${shop.greeting}!")
+          .put("application.yaml", "{pool: {size: 4, ports: [1, 2]}, stock.floors: 2}")
+          .canary("application.yaml", "{pool.size: banana, stock.floors: banana}");
       return Map.ofEntries(
           Map.entry("muster.url", node.uri().toString()),
           Map.entry("muster.cache-directory", directory.resolve("cache").toString()),

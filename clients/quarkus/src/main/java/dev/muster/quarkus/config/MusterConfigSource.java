@@ -1,138 +1,168 @@
 package dev.muster.quarkus.config;
 
-import dev.muster.client.Muster;
-import dev.muster.client.Subscription;
-import io.smallrye.config.ConfigValue;
-import io.smallrye.config.ConfigValueConfigSource;
+import dev.muster.client.ConfigRejectedException;
+import dev.muster.client.EffectiveConfig;
+import dev.muster.client.EffectiveWatch;
+import io.smallrye.config.SecretKeys;
+import io.smallrye.config.SmallRyeConfig;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.ref.Cleaner;
 import java.lang.ref.WeakReference;
-import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The items that configure the program, as one source. It follows them: a value that is asked for
- * is the latest known. Reading never waits and asks nobody; all values of one moment are of one
- * state. Thread-safe.
- */
-final class MusterConfigSource implements ConfigValueConfigSource {
+/** Serves the latest effective configuration that passed validation. Thread-safe. */
+final class MusterConfigSource extends ValuesConfigSource {
   private static final Logger LOG = System.getLogger(MusterConfigSource.class.getName());
-
-  /** Keys that are named in the log for one change. */
   private static final int KEYS_LOGGED_MAX = 20;
-
   private static final Cleaner CLEANER = Cleaner.create();
 
-  private final String name;
-  private final int ordinal;
-  private final List<LayerState> layers;
-  private volatile Map<String, ConfigValue> values = Map.of();
+  private final Settings settings;
+  private final UpdateValidator validator;
+  private final ClassLoader applicationLoader = Thread.currentThread().getContextClassLoader();
+  private volatile Cleaner.Cleanable subscription = () -> {};
+  private volatile Consumer<ConfigChangeEvent> observer = event -> {};
+  private @Nullable SmallRyeConfig application;
+  private @Nullable EffectiveConfig applied;
+  private @Nullable EffectiveConfig firstOffered;
   private boolean isStarted;
 
-  /**
-   * @param layers lowest first
-   */
-  MusterConfigSource(String name, int ordinal, List<Layer> layers) {
-    this.name = name;
-    this.ordinal = ordinal;
-    // Nobody closes a source; and in development mode there is a new one with each restart. So the
-    // client must not be what keeps it alive.
+  MusterConfigSource(Settings settings, UpdateValidator validator) {
+    super(settings, ConfigValues.EMPTY);
+    this.settings = settings;
+    this.validator = validator;
+  }
+
+  /** Watches the configuration until this source is closed or garbage collected. */
+  EffectiveWatch watch(List<String> profiles) {
+    // Without CDI nothing closes a source, so the shared client must not keep it reachable.
     WeakReference<MusterConfigSource> self = new WeakReference<>(this);
-    Runnable changed =
-        () -> {
-          MusterConfigSource source = self.get();
-          if (source != null) {
-            source.layerChanged();
-          }
-        };
-    this.layers = layers.stream().map(layer -> new LayerState(layer, changed)).toList();
+    EffectiveWatch watch =
+        settings
+            .connection()
+            .client()
+            .watchEffective(
+                settings.query(profiles),
+                config -> {
+                  MusterConfigSource source = self.get();
+                  if (source != null) {
+                    source.update(config);
+                  }
+                });
+    subscription = CLEANER.register(this, watch::close);
+    return watch;
   }
 
-  /** Begins to follow the layers, for as long as this source is in use. */
-  void follow(Muster client) {
-    List<Subscription> subscriptions = layers.stream().map(layer -> layer.follow(client)).toList();
-    CLEANER.register(this, () -> subscriptions.forEach(Subscription::close));
-  }
-
-  List<LayerState> layers() {
-    return layers;
-  }
-
-  /** Puts the layers together as they are now, and from now on whenever one changes. */
-  synchronized void start() {
+  /**
+   * Returns the version to start with, if any was received. When none was valid, the first is
+   * served anyway: Quarkus decides whether the application can start with it.
+   */
+  synchronized Optional<EffectiveConfig> start() {
+    if (applied == null && firstOffered != null) {
+      applied = firstOffered;
+      replace(values(firstOffered));
+    }
     isStarted = true;
-    merge();
+    return Optional.ofNullable(applied);
   }
 
-  private void merge() {
-    Merged merged = new Merged(ordinal);
-    for (LayerState layer : layers) {
-      LayerState.Content content = layer.content();
-      merged.add(content.source(), content.properties());
+  /** Connects this source to the finished config that contains it. */
+  synchronized void attach(SmallRyeConfig config, Consumer<ConfigChangeEvent> newObserver) {
+    application = config;
+    observer = newObserver;
+    validator.useSourcesOf(config);
+    config.getLatestPropertyNames();
+  }
+
+  void close() {
+    subscription.clean();
+  }
+
+  private void update(EffectiveConfig config) {
+    Thread thread = Thread.currentThread();
+    ClassLoader original = thread.getContextClassLoader();
+    thread.setContextClassLoader(applicationLoader); // The client's threads outlive a live reload.
+    try {
+      Set<String> changed = validateAndApply(config);
+      if (!changed.isEmpty()) {
+        int more = changed.size() - KEYS_LOGGED_MAX;
+        LOG.log(
+            Level.INFO,
+            "Configuration changed: {0}{1}",
+            String.join(", ", changed.stream().sorted().limit(KEYS_LOGGED_MAX).toList()),
+            more > 0 ? " and " + more + " more" : "");
+        observer.accept(new ConfigChangeEvent(changed));
+      }
+    } finally {
+      thread.setContextClassLoader(original);
     }
-    values = merged.toMap();
   }
 
-  private synchronized void layerChanged() {
-    if (!isStarted) {
-      return;
+  /** Returns the keys that changed for the running application. */
+  private synchronized Set<String> validateAndApply(EffectiveConfig config) {
+    if (firstOffered == null) {
+      firstOffered = config;
     }
-    Map<String, ConfigValue> before = values;
-    merge();
-    Set<String> different = Merged.differences(before, values);
-    if (different.isEmpty()) {
-      return;
+    for (String item : settings.items()) {
+      // The server cannot enforce this with muster.optional, which requests all items as optional.
+      if (applied != null && hasLayer(applied, item) && !hasLayer(config, item)) {
+        throw new ConfigRejectedException("The required item " + item + " was deleted");
+      }
     }
-    // Keys only: values may be secrets.
-    LOG.log(
-        Level.INFO,
-        "The configuration from Muster has changed: {0}{1}",
-        String.join(", ", different.stream().sorted().limit(KEYS_LOGGED_MAX).toList()),
-        different.size() > KEYS_LOGGED_MAX
-            ? " and " + (different.size() - KEYS_LOGGED_MAX) + " more"
-            : "");
+    ConfigValues next = values(config);
+    validator.validate(next, applied == null ? null : current());
+
+    Map<String, String> before = resolve();
+    if (application != null) {
+      // SmallRye caches names. Until they are refreshed, it still reads removed list elements.
+      replace(next.over(current()));
+      application.getLatestPropertyNames();
+    }
+    replace(next);
+    applied = config;
+    Map<String, String> after = resolve();
+    return Stream.concat(before.keySet().stream(), after.keySet().stream())
+        .filter(key -> isStarted && !Objects.equals(before.get(key), after.get(key)))
+        .collect(Collectors.toSet());
   }
 
-  @Override
-  public @Nullable ConfigValue getConfigValue(String key) {
-    return values.get(key);
+  /** Returns the values that the application sees, after overrides and expressions. */
+  private Map<String, String> resolve() {
+    SmallRyeConfig config = application;
+    if (config == null) {
+      return getProperties();
+    }
+    Map<String, String> resolved = new HashMap<>();
+    SecretKeys.doUnlocked(
+        () -> {
+          Set<String> keys = new HashSet<>(current().values().keySet());
+          config.getPropertyNames().forEach(keys::add);
+          for (String key : keys) {
+            try {
+              resolved.put(key, config.getConfigValue(key).getValue());
+            } catch (RuntimeException unresolvable) {
+              // Counts as unset. Validation has covered the keys that the application injects.
+            }
+          }
+        });
+    return resolved;
   }
 
-  @Override
-  public Map<String, ConfigValue> getConfigValueProperties() {
-    return Collections.unmodifiableMap(values);
+  private ConfigValues values(EffectiveConfig config) {
+    return ConfigValues.of(config, settings.connection().namespace(), settings.ordinal());
   }
 
-  @Override
-  public Map<String, String> getProperties() {
-    Map<String, String> properties = new HashMap<>();
-    values.forEach((key, value) -> properties.put(key, value.getValue()));
-    return properties;
-  }
-
-  @Override
-  public @Nullable String getValue(String key) {
-    ConfigValue value = values.get(key);
-    return value == null ? null : value.getValue();
-  }
-
-  @Override
-  public Set<String> getPropertyNames() {
-    return Collections.unmodifiableSet(values.keySet());
-  }
-
-  @Override
-  public int getOrdinal() {
-    return ordinal;
-  }
-
-  @Override
-  public String getName() {
-    return name;
+  private static boolean hasLayer(EffectiveConfig config, String item) {
+    return config.layers().stream().anyMatch(layer -> layer.item().equals(item));
   }
 }

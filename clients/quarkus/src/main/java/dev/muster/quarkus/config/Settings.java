@@ -1,5 +1,6 @@
 package dev.muster.quarkus.config;
 
+import dev.muster.client.EffectiveQuery;
 import dev.muster.quarkus.Connection;
 import java.time.Duration;
 import java.util.Arrays;
@@ -9,18 +10,16 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What the program says of its configuration in Muster.
+ * The {@code muster.*} settings of the config source.
  *
- * @param app the folder of its items
- * @param items that are named one by one
- * @param extensions of the application's items, lowest first
- * @param isOptional whether to start without any when nothing is known
+ * @param extensions empty to use all that the server supports
+ * @param isOptional whether the application may start without configuration from Muster
  */
 record Settings(
     Connection connection,
     Optional<String> app,
     List<String> items,
-    List<String> extensions,
+    Optional<List<String>> extensions,
     int ordinal,
     boolean isOptional,
     Duration startTimeout) {
@@ -37,14 +36,10 @@ record Settings(
   static final long START_TIMEOUT_MILLIS_DEFAULT = 10_000;
   static final long START_TIMEOUT_MILLIS_MAX = 10 * 60_000;
 
-  /** Each of an application's items is followed by a connection of its own. */
-  static final String EXTENSIONS_DEFAULT = "yaml,properties";
-
   /**
-   * Empty if the program does not say where its configuration is.
+   * Reads the settings; empty if neither an application nor items are named.
    *
-   * @param setting the value of a key, empty if it is not set
-   * @throws IllegalArgumentException for a value that cannot be; names the key and what can be
+   * @throws IllegalArgumentException if a value is invalid
    */
   static Optional<Settings> of(Function<String, Optional<String>> setting) {
     Optional<String> app = setting.apply(APP).map(Settings::trimmed);
@@ -58,9 +53,9 @@ record Settings(
                 () ->
                     new IllegalArgumentException(
                         (app.isPresent() ? APP : ITEMS)
-                            + " is set, but not "
+                            + " requires "
                             + Connection.URL
-                            + ": name a server, "
+                            + ", for example "
                             + Connection.URL
                             + "=http://10.0.0.1:8080"));
     return Optional.of(
@@ -68,7 +63,7 @@ record Settings(
             connection,
             app,
             items,
-            list(setting.apply(EXTENSIONS).orElse(EXTENSIONS_DEFAULT)),
+            setting.apply(EXTENSIONS).map(Settings::list),
             (int) number(setting, ORDINAL, ORDINAL_DEFAULT, Integer.MIN_VALUE, Integer.MAX_VALUE),
             isTrue(setting.apply(OPTIONAL).orElse("false")),
             Duration.ofMillis(
@@ -78,6 +73,17 @@ record Settings(
                     START_TIMEOUT_MILLIS_DEFAULT,
                     1,
                     START_TIMEOUT_MILLIS_MAX))));
+  }
+
+  EffectiveQuery query(List<String> profiles) {
+    List<String> requested =
+        items.stream().map(item -> isOptional && !item.endsWith("?") ? item + "?" : item).toList();
+    if (app.isEmpty()) {
+      return EffectiveQuery.ofItems(requested).withProfiles(profiles);
+    }
+    EffectiveQuery query =
+        EffectiveQuery.ofApp(app.get()).withItems(requested).withProfiles(profiles);
+    return extensions.map(query::withExtensions).orElse(query);
   }
 
   private static String trimmed(String app) {
@@ -100,10 +106,10 @@ record Settings(
         return value;
       }
     } catch (NumberFormatException notANumber) {
-      // Said below.
+      // Reported below.
     }
     throw new IllegalArgumentException(
-        key + " is a number from " + min + " to " + max + ", not '" + text.orElse("") + "'");
+        key + " must be a number from " + min + " to " + max + ", not '" + text.orElse("") + "'");
   }
 
   private static boolean isTrue(String text) {
@@ -111,7 +117,8 @@ record Settings(
       case "true" -> true;
       case "false" -> false;
       default ->
-          throw new IllegalArgumentException(OPTIONAL + " is true or false, not '" + text + "'");
+          throw new IllegalArgumentException(
+              OPTIONAL + " must be true or false, not '" + text + "'");
     };
   }
 }

@@ -1,7 +1,6 @@
 /**
- * Muster as a source of MicroProfile Config. {@link
- * dev.muster.quarkus.config.MusterConfigSourceFactory} is found by SmallRye Config; programs use
- * none of this directly.
+ * Muster as a MicroProfile Config source. The only type meant for applications is {@link
+ * dev.muster.quarkus.config.ConfigChangeEvent}.
  */
 @NullMarked
 package dev.muster.quarkus.config;

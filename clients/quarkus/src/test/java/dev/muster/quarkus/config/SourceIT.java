@@ -8,9 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.muster.client.Await;
-import dev.muster.quarkus.FakeMuster;
-import io.smallrye.config.ConfigSourceContext;
+import dev.muster.client.MusterNode;
+import dev.muster.quarkus.Operator;
 import io.smallrye.config.ConfigSourceFactory;
+import io.smallrye.config.ConfigurableConfigSource;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -20,47 +21,93 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import org.eclipse.microprofile.config.spi.ConfigSource;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class SourceTest {
+/** The config source in plain SmallRye Config, against a real node. */
+class SourceIT {
   private static final URI NOBODY = URI.create("http://127.0.0.1:1");
+  private static final String APP = "muster.app=checkout";
+  private static final String ITEM = "checkout/application.yaml";
   @TempDir Path directory;
-  private FakeMuster muster = new FakeMuster("shop");
+  private static MusterNode node;
+  private final Operator muster = new Operator(node.uri(), "n" + UUID.randomUUID());
+  private final List<ConfigSource> sources = new ArrayList<>();
+  private InjectionPoints points = InjectionPoints.NONE;
 
-  @AfterEach
-  void close() {
-    muster.close();
+  @BeforeAll
+  static void startNode(@TempDir Path data) throws Exception {
+    node = new MusterNode(data).start();
   }
 
-  /** Of a program that runs; this test is none that Quarkus has built. */
-  private static final class Factory implements ConfigSourceFactory {
-    @Override
-    public Iterable<ConfigSource> getConfigSources(ConfigSourceContext context) {
-      return MusterConfigSourceFactory.sources(context);
-    }
+  @AfterAll
+  static void stopNode() throws Exception {
+    node.close();
+  }
+
+  @BeforeEach
+  void createNamespace() {
+    muster.createNamespace();
+  }
+
+  @AfterEach
+  void closeSources() {
+    sources.forEach(source -> ((MusterConfigSource) source).close());
+  }
+
+  private void injectInteger(String key) {
+    points =
+        new InjectionPoints(
+            Set.of(new InjectionPoints.Property(key, Integer.class, null, false)), Set.of());
+  }
+
+  private String value(String key, URI server, String... settings) {
+    return config(server, settings).getConfigValue(key).getValue();
   }
 
   private SmallRyeConfig config(URI server, String... settings) {
     Map<String, String> properties = new TreeMap<>();
     properties.put("muster.url", server.toString());
-    properties.put("muster.namespace", "shop");
+    properties.put("muster.namespace", muster.namespace());
     properties.put("muster.cache-directory", directory.toString());
     for (String setting : settings) {
       properties.put(
           setting.substring(0, setting.indexOf('=')), setting.substring(setting.indexOf('=') + 1));
     }
-    return new SmallRyeConfigBuilder()
+    SmallRyeConfigBuilder builder = new SmallRyeConfigBuilder();
+    ConfigSourceFactory factory =
+        context -> {
+          List<ConfigSource> created =
+              new MusterConfigSourceFactory(builder).sources(context, () -> points);
+          sources.addAll(created);
+          return created;
+        };
+    ConfigSourceFactory vault =
+        context -> List.of(new PropertiesConfigSource(Map.of("vault.pin", "7"), "vault", 270));
+    return builder
         .withProfiles(List.of("prod", "eu"))
         .addDefaultInterceptors()
         .withSources(new PropertiesConfigSource(properties, "application.properties", 250))
         .withSources(new PropertiesConfigSource(Map.of("environment", "env"), "environment", 300))
-        .withSources(new Factory())
+        .withSources(vault)
+        .withSources(
+            new ConfigurableConfigSource(factory) {
+              @Override
+              public String getName() {
+                return MusterConfigSourceFactory.class.getName();
+              }
+            })
         .build();
   }
 
@@ -91,7 +138,7 @@ class SourceTest {
         config
             .getConfigValue("eu")
             .getConfigSourceName()
-            .startsWith("shop/checkout/application-eu.yaml@"),
+            .startsWith(muster.namespace() + "/checkout/application-eu.yaml@"),
         config.getConfigValue("eu").getConfigSourceName());
 
     SmallRyeConfig low =
@@ -109,10 +156,105 @@ class SourceTest {
     Await.until("changed", () -> "2".equals(config.getConfigValue("x").getValue()));
     assertNull(config.getConfigValue("gone").getValue());
 
-    muster.put("a.yaml", "x: [").put("a-prod.yaml", "x: 3"); // the first cannot be read
-    Await.until("came later", () -> "3".equals(config.getConfigValue("x").getValue()));
-    muster.delete("a-prod.yaml");
-    Await.until("what could be read", () -> "2".equals(config.getConfigValue("x").getValue()));
+    muster.put("a-prod.yaml", "x: 3");
+    Await.until("a new layer", () -> "3".equals(config.getConfigValue("x").getValue()));
+    muster.delete("a-prod.yaml").awaitReport("a.yaml", "applied");
+    Await.until("a deleted layer", () -> "2".equals(config.getConfigValue("x").getValue()));
+  }
+
+  @Test
+  void includesSecretsVariantsAndQuotedKeys() {
+    muster
+        .put("checkout/db.yaml?secret=true", "db.password: hunter2")
+        .put("checkout/application+a.yaml?labels=for.zone=a", "zone: a")
+        .put(
+            "checkout/application.yml",
+            """
+            muster.include: checkout/db.yaml
+            login: shop:${db.password}
+            limits: {"[us.east]": 1}
+            quarkus: {log: {category: {"io.acme": {level: DEBUG}}}}
+            """);
+    SmallRyeConfig config = config(muster.uri(), APP, "muster.labels=zone=a");
+    assertEquals("shop:hunter2", config.getValue("login", String.class));
+    assertEquals("a", config.getValue("zone", String.class));
+    assertEquals("DEBUG", config.getValue("quarkus.log.category.\"io.acme\".level", String.class));
+    for (String key : List.of("limits.\"us.east\"", "limits[us.east]", "limits.[us.east]")) {
+      assertEquals(1, config.getValue(key, Integer.class));
+    }
+    assertNull(value("zone", muster.uri(), APP));
+    assertEquals("a", value("zone", NOBODY, APP, "muster.labels=zone=a"), "cached per label set");
+    assertNull(value("login", muster.uri(), APP, "muster.extensions=properties"));
+  }
+
+  @Test
+  void theCacheKeepsTheLastGoodValues() throws Exception {
+    injectInteger("x");
+    muster.put(ITEM, "x: 1");
+    SmallRyeConfig running = config(muster.uri(), APP);
+    muster.put(ITEM, "x: banana").awaitReport(ITEM, "failed");
+    assertEquals(1, running.getValue("x", Integer.class));
+    assertEquals("1", value("x", NOBODY, APP));
+    assertEquals("1", value("x", muster.uri(), APP, "muster.client-name=restarted"));
+  }
+
+  @Test
+  void aLayerHeldUpByAnotherIsReportedAgainOnceApplied() throws Exception {
+    injectInteger("x");
+    muster.put(ITEM, "x: 1");
+    SmallRyeConfig running = config(muster.uri(), APP);
+    muster
+        .put(ITEM, "other: 1")
+        .put("application.yaml", "y: 2")
+        .awaitReport("application.yaml", "failed");
+    muster.put(ITEM, "x: 3").awaitReport("application.yaml", "applied");
+    assertEquals(2, running.getValue("y", Integer.class));
+  }
+
+  @Test
+  void withoutGoodValuesTheFailureIsReportedBeforeStartupContinues() {
+    injectInteger("x");
+    muster.put(ITEM, "x: banana");
+    assertEquals("banana", value("x", muster.uri(), APP));
+    assertEquals(1L, muster.get("/reports/" + ITEM).get("failed"));
+  }
+
+  @Test
+  void validationSeesTheSourcesOfOtherFactories() throws Exception {
+    injectInteger("x");
+    muster.put(ITEM, "x: ${vault.pin}");
+    assertEquals("7", value("x", muster.uri(), APP));
+    muster.awaitReport(ITEM, "applied");
+  }
+
+  @Test
+  void aCanaryThatCannotBeMergedIsHalted() throws Exception {
+    muster.put(ITEM, "x: 1").canary(ITEM, "muster.include: missing.yaml");
+    SmallRyeConfig config = config(muster.uri(), APP);
+    assertTrue(muster.awaitHalt(ITEM).contains("unknown-include"));
+    muster.awaitReport(ITEM, "applied");
+    muster.canary(ITEM, "[1, 2]");
+    assertTrue(muster.awaitHalt(ITEM).contains("unreadable-layer"));
+    assertEquals(1, config.getValue("x", Integer.class));
+  }
+
+  @Test
+  void anOptionalSourceStartsWithoutARequiredItemButKeepsADeletedOne() throws Exception {
+    muster.put("a.yaml", "x: 1");
+    SmallRyeConfig config =
+        config(muster.uri(), "muster.items=a.yaml,b.yaml", "muster.optional=true");
+    muster.delete("a.yaml").put("b.yaml", "y: 1").awaitReport("b.yaml", "failed");
+    assertEquals(1, config.getValue("x", Integer.class));
+  }
+
+  @Test
+  void theNamespaceMayBeCreatedAfterStartup() throws Exception {
+    SmallRyeConfig config = config(muster.uri(), APP, "muster.namespace=later");
+    new Operator(node.uri(), "later")
+        .createNamespace()
+        .put(ITEM, "x: 1")
+        .awaitReport(ITEM, "applied");
+    assertEquals(1, config.getValue("x", Integer.class));
   }
 
   @Test
@@ -120,14 +262,13 @@ class SourceTest {
     muster.put("checkout/application.yaml", "x: 1").put("shared.yaml", "y: 1");
     String[] settings = {"muster.app=checkout", "muster.items=shared.yaml"};
     assertEquals("1", config(muster.uri(), settings).getConfigValue("x").getValue());
-    muster.close();
 
     // Another address of the same cluster, as far as the cache directory goes: a client of its own.
     SmallRyeConfig config = config(NOBODY, settings);
     assertEquals("1", config.getConfigValue("x").getValue());
     assertEquals("1", config.getConfigValue("y").getValue());
 
-    refusal("does not know other.yaml", NOBODY, "muster.items=shared.yaml,other.yaml");
+    refusal("no cached copy", NOBODY, "muster.items=shared.yaml,other.yaml");
   }
 
   /** What a start is refused with: this, if it has the time to find it out. */
@@ -170,14 +311,10 @@ class SourceTest {
   }
 
   @Test
-  void thatNobodyAnswersIsToldOfWhatWasAbsent() {
+  void anItemCachedAsAbsentCannotBeRequiredOffline() {
     config(muster.uri(), "muster.items=a.yaml?");
-
-    String message =
-        assertThrows(IllegalStateException.class, () -> config(NOBODY, "muster.items=a.yaml"))
-            .getMessage();
-    assertTrue(message.contains("No server of Muster answers"), message);
-    assertTrue(message.contains("there was no item a.yaml"), message);
+    assertNull(value("x", NOBODY, "muster.items=a.yaml?"));
+    refusal("no cached copy", NOBODY, "muster.items=a.yaml");
   }
 
   @Test
@@ -199,7 +336,7 @@ class SourceTest {
     try {
       URI uri = URI.create("http://127.0.0.1:" + refusing.getAddress().getPort());
       String message = refusal("403 forbidden: not for you", uri, "muster.items=a.yaml");
-      assertFalse(message.contains("No server"), message);
+      assertFalse(message.contains("no server"), message);
     } finally {
       refusing.stop(0);
     }
@@ -210,15 +347,15 @@ class SourceTest {
     String message =
         assertThrows(IllegalStateException.class, () -> config(muster.uri(), "muster.items=a.yaml"))
             .getMessage();
-    assertTrue(message.contains("There is no item a.yaml"), message);
+    assertTrue(message.contains("unknown-include") && message.contains("a.yaml"), message);
     assertNull(config(muster.uri(), "muster.items=a.yaml?").getConfigValue("x").getValue());
 
-    muster.put("bad.yaml", "x: [");
+    muster.put("bad.yaml", "[1, 2]");
     message =
         assertThrows(
                 IllegalStateException.class, () -> config(muster.uri(), "muster.items=bad.yaml"))
             .getMessage();
-    assertTrue(message.contains("shop/bad.yaml@"), message);
+    assertTrue(message.contains("unreadable-layer") && message.contains("bad.yaml"), message);
   }
 
   @Test

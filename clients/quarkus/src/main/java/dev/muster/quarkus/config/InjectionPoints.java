@@ -1,0 +1,23 @@
+package dev.muster.quarkus.config;
+
+import io.smallrye.config.ConfigMappings.ConfigClass;
+import java.lang.reflect.Type;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The configuration that the application's beans inject.
+ *
+ * @param configClasses the {@code @ConfigProperties} classes with their prefixes
+ */
+record InjectionPoints(Set<Property> properties, Set<ConfigClass> configClasses) {
+  static final InjectionPoints NONE = new InjectionPoints(Set.of(), Set.of());
+
+  /**
+   * A {@code @ConfigProperty} injection point.
+   *
+   * @param type without an enclosing {@code Provider}, {@code Instance} or {@code Supplier}
+   * @param isLazy whether it has such a wrapper and is therefore read on demand
+   */
+  record Property(String name, Type type, @Nullable String defaultValue, boolean isLazy) {}
+}

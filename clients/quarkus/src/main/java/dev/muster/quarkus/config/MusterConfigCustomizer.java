@@ -1,0 +1,28 @@
+package dev.muster.quarkus.config;
+
+import io.smallrye.config.SmallRyeConfigBuilder;
+import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
+import org.eclipse.microprofile.config.spi.ConfigSource;
+
+/**
+ * Gives the source factory the application's config builder, whose mappings, converters and
+ * interceptors are needed for validation. Loaded as a service.
+ */
+public final class MusterConfigCustomizer implements SmallRyeConfigBuilderCustomizer {
+  @Override
+  public void configBuilder(SmallRyeConfigBuilder builder) {
+    if (builder.getSources().removeIf(MusterConfigCustomizer::isMusterFactory)) {
+      builder.withSources(new MusterConfigSourceFactory(builder));
+    }
+  }
+
+  /** Runs after Quarkus has added the discovered factories. */
+  @Override
+  public int priority() {
+    return Integer.MAX_VALUE;
+  }
+
+  static boolean isMusterFactory(ConfigSource source) {
+    return MusterConfigSourceFactory.class.getName().equals(source.getName());
+  }
+}

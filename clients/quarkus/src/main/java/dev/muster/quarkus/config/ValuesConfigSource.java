@@ -1,0 +1,70 @@
+package dev.muster.quarkus.config;
+
+import io.smallrye.config.ConfigValue;
+import io.smallrye.config.ConfigValueConfigSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A config source whose values are replaced atomically. Reads never block. */
+class ValuesConfigSource implements ConfigValueConfigSource {
+  private final String name;
+  private final int ordinal;
+  private volatile ConfigValues current;
+
+  ValuesConfigSource(Settings settings, ConfigValues initial) {
+    this.name = "Muster, " + settings.connection();
+    this.ordinal = settings.ordinal();
+    this.current = initial;
+  }
+
+  final ConfigValues current() {
+    return current;
+  }
+
+  final void replace(ConfigValues values) {
+    current = values;
+  }
+
+  @Override
+  public @Nullable ConfigValue getConfigValue(String key) {
+    return current.values().get(key);
+  }
+
+  @Override
+  public Map<String, ConfigValue> getConfigValueProperties() {
+    ConfigValues version = current;
+    Map<String, ConfigValue> listed = new HashMap<>(version.values());
+    listed.keySet().retainAll(version.names());
+    return listed;
+  }
+
+  @Override
+  public Map<String, String> getProperties() {
+    Map<String, String> properties = new HashMap<>();
+    getConfigValueProperties().forEach((key, value) -> properties.put(key, value.getValue()));
+    return properties;
+  }
+
+  @Override
+  public @Nullable String getValue(String key) {
+    ConfigValue value = getConfigValue(key);
+    return value == null ? null : value.getValue();
+  }
+
+  @Override
+  public Set<String> getPropertyNames() {
+    return current.names();
+  }
+
+  @Override
+  public int getOrdinal() {
+    return ordinal;
+  }
+
+  @Override
+  public String getName() {
+    return name;
+  }
+}

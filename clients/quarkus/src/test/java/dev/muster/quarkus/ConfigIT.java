@@ -1,0 +1,126 @@
+package dev.muster.quarkus;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.client.Await;
+import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.eclipse.microprofile.config.ConfigProvider;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Validation, reports and change events in a Quarkus application with the default client name. */
+@QuarkusTest
+@QuarkusTestResource(value = RealNode.class, restrictToAnnotatedClass = true)
+class ConfigIT {
+  private static final String ITEM = "checkout/application-test.yaml";
+
+  @Inject Shop shop;
+  @Inject Warehouse warehouse;
+  private Operator operator;
+
+  @BeforeEach
+  void reset() throws Exception {
+    operator = new Operator(ConfigProvider.getConfig().getValue("muster.url", URI.class), "shop");
+    publish("{}");
+    warehouse.events.clear();
+  }
+
+  private void publish(String yaml) throws InterruptedException {
+    operator.put(ITEM, yaml).awaitReport(ITEM, "applied");
+  }
+
+  private void expectHalt(String item, String expected) throws InterruptedException {
+    String reason = operator.awaitHalt(item);
+    assertTrue(reason.contains(expected), reason);
+    assertFalse(reason.contains("banana"), reason);
+  }
+
+  @Test
+  void startedOnStableValuesDuringABadCanary() throws Exception {
+    assertEquals(4, warehouse.pool.size());
+    assertEquals(List.of(1, 2), warehouse.pool.ports().orElseThrow());
+    assertEquals(2, warehouse.floors);
+    expectHalt(
+        "application.yaml",
+        "pool.size is invalid for its config mapping; stock.floors is not a valid int");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          shop.retries: banana                 | shop.retries is not a valid Integer
+          {shop.retries: "${x}", x: banana}    | shop.retries is not a valid Integer
+          shop.greeting: ${banana}             | shop.greeting is missing
+          stock.timeout: banana                | stock.timeout is not a valid Duration
+          stock.shelves: [1, banana]           | stock.shelves is not a valid Optional<Set<Integer>>
+          stock.limits: {eu: banana}           | stock.limits is not a valid Map<String, Integer>
+          stock.label-width: banana            | stock.label-width is not a valid int
+          pool.size: ${banana}                 | pool.size is invalid
+          pool.sise: banana                    | pool.sise is unknown
+          pool.replicas.a.host: banana         | pool.replicas.a.port is required
+          mail.port: banana                    | mail.port is invalid
+          relay.port: banana                   | relay.port is invalid
+          quarkus.http.idle-timeout: banana    | quarkus.http.idle-timeout is invalid
+          """)
+  void aBadCanaryIsHaltedAndNeverApplied(String yaml, String reason) throws Exception {
+    operator.canary(ITEM, yaml);
+    expectHalt(ITEM, reason);
+    assertEquals(3, shop.retries());
+    assertEquals(List.of(), warehouse.events);
+  }
+
+  @Test
+  void aKeyThatAProviderReadsCannotBeRemoved() throws Exception {
+    operator.canary("application.properties", "other=1");
+    expectHalt("application.properties", "stock.timeout is missing");
+    assertEquals(Duration.ofSeconds(5), warehouse.timeout.get());
+  }
+
+  @Test
+  void aGoodCanaryIsAppliedUntilItIsAborted() throws Exception {
+    assertEquals("hello", shop.greeting());
+    operator.canary(ITEM, "shop: {retries: 5, greeting: bye}");
+    Await.until("the event", () -> warehouse.events.size() == 1);
+    assertEquals(
+        Set.of("shop.retries", "shop.greeting", "shop.banner"),
+        warehouse.events.get(0).changedKeys());
+    assertEquals(5, shop.retries());
+    assertEquals("hello", shop.greeting(), "a plain field is injected once");
+
+    operator.abort(ITEM);
+    Await.until("the second event", () -> warehouse.events.size() == 2);
+    assertEquals(3, shop.retries());
+  }
+
+  @Test
+  void listsAndMapsAreLive() throws Exception {
+    publish("stock: {hosts: [a, 'b,c', d], limits: {'[us.east]': 1, '[asia]': 2}}");
+    assertEquals(List.of("a", "b,c", "d"), warehouse.hosts.get());
+    assertEquals(List.of("a", "b,c", "d"), List.of(warehouse.hostArray.get()));
+    assertEquals(Map.of("us.east", 1, "asia", 2, "eu", 9), warehouse.limits.get());
+
+    publish("stock.hosts: [e]");
+    assertEquals(List.of("e"), warehouse.hosts.get());
+    assertEquals(Map.of("eu", 9), warehouse.limits.get());
+  }
+
+  @Test
+  void reportsDoNotDiscloseIncludedSecrets() throws Exception {
+    operator.put("db.properties?secret=true", "db.password=banana\npool.banana");
+    operator.canary(ITEM, "{muster.include: db.properties, pool.size: '${db.password}'}");
+    expectHalt(ITEM, "A key in a secret item is unknown");
+  }
+}

@@ -1,0 +1,67 @@
+package dev.muster.quarkus;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.muster.client.Await;
+import dev.muster.client.Curl;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+
+/** Publishes items and rollouts on a real node and reads the clients' reports. */
+public record Operator(URI uri, String namespace) {
+  public Operator createNamespace() {
+    return send("PUT", "", "");
+  }
+
+  public Operator put(String item, String content) {
+    return send("PUT", "/configs/" + item, content);
+  }
+
+  public Operator delete(String item) {
+    return send("DELETE", "/configs/" + item, "");
+  }
+
+  /** Starts a rollout to all clients. */
+  public Operator canary(String item, String content) {
+    return send("PUT", "/rollouts/" + item + "?percent=100", content);
+  }
+
+  public Operator abort(String item) {
+    return send("DELETE", "/rollouts/" + item, "");
+  }
+
+  /** Waits until the rollout has halted, deletes it and returns the reason. */
+  public String awaitHalt(String item) throws InterruptedException {
+    Await.until("the rollout halts", () -> "halted".equals(get("/rollouts/" + item).get("state")));
+    String reason = (String) get("/rollouts/" + item).get("why");
+    abort(item);
+    return reason;
+  }
+
+  /** Waits until a client reports this result for the item's published revision. */
+  public void awaitReport(String item, String result) throws InterruptedException {
+    Await.until(
+        item + " is reported as " + result,
+        () -> {
+          Map<String, Object> page = get("/reports/" + item);
+          return ((List<?>) page.get("reports"))
+              .stream()
+                  .map(report -> (Map<?, ?>) report)
+                  .anyMatch(
+                      report ->
+                          report.get("revision").equals(page.get("current"))
+                              && report.get("result").equals(result));
+        });
+  }
+
+  public Map<String, Object> get(String path) {
+    return new Curl(uri).get("namespaces/" + namespace + path);
+  }
+
+  private Operator send(String method, String path, String body) {
+    var response = new Curl(uri).send(method, "namespaces/" + namespace + path, body);
+    assertEquals(2, response.statusCode() / 100, response.body());
+    return this;
+  }
+}
