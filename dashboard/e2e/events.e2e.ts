@@ -164,7 +164,7 @@ test("the audit trail leads to rollouts and change requests", async () => {
   await page.getByRole("heading", { name: `Change request ${String(number)}` }).waitFor();
   await page.goBack();
   await page.getByRole("link", { name: "namespaces/shop/rollouts/asked.yaml" }).click();
-  await page.getByRole("heading", { name: "Is a client given it?" }).waitFor();
+  await page.getByRole("heading", { name: "Test targeting" }).waitFor();
   visitor.expectNoComplaints();
 });
 

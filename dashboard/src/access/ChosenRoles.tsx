@@ -13,7 +13,7 @@ export function ChosenRoles({
   onChange: (chosen: readonly string[]) => void;
 }) {
   return (
-    <FormGroup label="Roles" role="group" fieldId={`${id}-roles`} isRequired>
+    <FormGroup label="Roles" role="group" isStack fieldId={`${id}-roles`} isRequired>
       <Loaded query={useRoles()}>
         {(all) =>
           all.map((role) => (

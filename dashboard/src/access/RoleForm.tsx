@@ -126,7 +126,7 @@ export function RoleForm({ role, onClose }: { role?: Role; onClose: () => void }
               /namespaces/shop/services/payment, /namespaces/team-a-*
             </Hint>
           </FormGroup>
-          <FormGroup role="group" label="Permissions" fieldId={`grant-verbs-${index}`}>
+          <FormGroup role="group" isStack label="Permissions" fieldId={`grant-verbs-${index}`}>
             {VERBS.map(([verb, meaning]) => (
               <Checkbox
                 key={verb}

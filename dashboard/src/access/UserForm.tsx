@@ -63,7 +63,7 @@ export function UserForm({ user, onClose }: { user?: User; onClose: () => void }
       )}
       <ChosenRoles id="user" chosen={chosen} onChange={setChosen} />
       {user !== undefined && !isOwn && (
-        <FormGroup role="group" label="Account" fieldId="user-access">
+        <FormGroup role="group" isStack label="Account" fieldId="user-access">
           <Checkbox
             id="user-disabled"
             label="Disabled"

@@ -38,7 +38,7 @@ function Figures({ status }: { status: ClusterStatus }) {
       <Figure
         name="Reachable"
         value={`${quorum.reachable} of ${quorum.members}`}
-        note={`quorum ${quorum.needed}, ${quorum.spare} can fail`}
+        note={`${quorum.needed} needed for quorum`}
       />
       <Figure name="Leader" value={status.leader ?? "none"} note={`term ${whole(status.term)}`} />
       <Figure name="Revision" value={whole(status.revision)} note="latest applied" />

@@ -27,7 +27,7 @@ export function Figures({ status }: { status: ClusterStatus }) {
       <Figure
         name="Members"
         value={`${quorum.reachable} of ${quorum.members}`}
-        note={`quorum ${quorum.needed}, ${quorum.spare} can fail`}
+        note={`${quorum.needed} needed for quorum`}
       />
       <Figure name="Leader" value={status.leader ?? "none"} note={`term ${whole(status.term)}`} />
       <Figure name="Replication lag" {...describeLag(status)} />

@@ -45,7 +45,7 @@ function Services({ services }: { services: readonly FailingService[] }) {
         <Tr>
           <Th>Service</Th>
           <Th>Namespace</Th>
-          <Th>Healthy</Th>
+          <Th>Serving</Th>
         </Tr>
       </Thead>
       <Tbody>

@@ -57,7 +57,7 @@ test("a cluster without alerts is well, also while a host is in maintenance", ()
   expect(headline(clusterAlerts(cluster()), [])).toBe("no alerts");
   const alerts = serviceAlerts([], [], hosts);
   expect(alerts).toHaveLength(1);
-  expect(headline(alerts, [])).toBe("no alerts");
+  expect(headline(alerts, [])).toBe("no alerts, 1 notice");
 });
 
 test("missing members are the worse the fewer may still fail", () => {
@@ -125,7 +125,7 @@ test("what was drained on purpose is no failure", () => {
     ["danger", "shop/rest-fails: no healthy instances"],
     ["info", "shop/all: all instances drained"],
   ]);
-  expect(headline(serviceAlerts([service("all", 0, 3)]), [])).toBe("no alerts");
+  expect(headline(serviceAlerts([service("all", 0, 3)]), [])).toBe("no alerts, 1 notice");
 });
 
 test("the worst comes first, and many services are told of in one line", () => {

@@ -79,14 +79,16 @@ export function bySeverity(alerts: readonly Alert[]): Alert[] {
 }
 
 /**
- * Summarizes a group of alerts. Informational ones are not counted.
+ * Summarizes a group of alerts. Informational ones count as notices.
  *
  * @param loading the sources that have not responded yet
  */
 export function headline(alerts: readonly Alert[], loading: readonly string[]): string {
   const count = alerts.filter(({ severity }) => severity !== "info").length;
-  if (count > 0) return counted(count, "alert");
-  return loading.length === 0 ? "no alerts" : `checking ${listed(loading)}…`;
+  if (count === 0 && loading.length > 0) return `checking ${listed(loading)}…`;
+  const summary = count === 0 ? "no alerts" : counted(count, "alert");
+  const notices = alerts.length - count;
+  return notices === 0 ? summary : `${summary}, ${counted(notices, "notice")}`;
 }
 
 function ofMembers(cluster: ClusterStatus): Alert[] {

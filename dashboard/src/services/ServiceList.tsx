@@ -97,7 +97,7 @@ function columnsOf(namespace: string): readonly Column<ServiceLine>[] {
       ),
     },
     {
-      name: "Healthy",
+      name: "Serving",
       width: "minmax(9rem, 1fr)",
       cell: ({ passing, instances, drained = 0 }) => (
         <HealthBar passing={passing} drained={drained} total={instances} />
