@@ -45,15 +45,16 @@ public record Address(List<String> segments) {
         "bytes");
     List<String> segments = Arrays.asList(text.split("/", -1));
     if (segments.size() < 2 || !segments.get(0).isEmpty()) {
-      throw invalid(text, "begins with a slash, such as /namespaces/shop; / is everything");
+      throw invalid(
+          text, "must start with a slash, for example /namespaces/shop, or / for all resources");
     }
     OptionalInt fault = PlainText.firstFault(text);
     if (fault.isPresent()) {
-      throw invalid("", "is plain text: " + PlainText.describe(text, fault.getAsInt()));
+      throw invalid("", "must be plain text: " + PlainText.describe(text, fault.getAsInt()));
     }
     for (String segment : segments.subList(1, segments.size())) {
       if (segment.isEmpty()) {
-        throw invalid(text, "has a name between any two slashes, and none at its end");
+        throw invalid(text, "must not contain an empty segment or end with a slash");
       }
     }
     return new Address(segments.subList(1, segments.size()));
@@ -62,7 +63,7 @@ public record Address(List<String> segments) {
   private static AccessException invalid(String text, String rule) {
     return new AccessException(
         AccessException.Reason.INVALID_ADDRESS,
-        "an address " + rule + (text.isEmpty() ? "" : "; not '" + text + "'"));
+        "The resource address " + (text.isEmpty() ? "" : "'" + text + "' ") + rule + ".");
   }
 
   /** Whether the other one is this or below it, if this is one of a grant. */

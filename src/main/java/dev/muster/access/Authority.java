@@ -51,13 +51,19 @@ public final class Authority {
     Reason reason = by(state, who, grant -> grant.gives(verb, where));
     String what = verb.text() + " on ";
     if (reason != null) {
-      return new Decision(true, "the role '" + reason.role + "' gives " + what + reason.grant.on());
+      return new Decision(
+          true, "Role '" + reason.role + "' grants " + what + reason.grant.on() + ".");
     }
     return new Decision(
         false,
         who.roles().isEmpty()
-            ? "no role, which " + what + where + " needs"
-            : "none of the roles " + String.join(", ", who.roles()) + " gives " + what + where);
+            ? "No role is assigned, and " + what + where + " requires one."
+            : "None of the assigned roles ("
+                + String.join(", ", who.roles())
+                + ") grants "
+                + what
+                + where
+                + ".");
   }
 
   private record Reason(String role, Grant grant) {}

@@ -47,7 +47,7 @@ public final class ClientCertificate {
     } catch (CertificateParsingException | InvalidNameException unreadable) {
       throw new AccessException(
           AccessException.Reason.INVALID_TOKEN,
-          "the names in the client certificate cannot be read");
+          "The names in the client certificate cannot be read.");
     }
   }
 

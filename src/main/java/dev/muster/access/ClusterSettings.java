@@ -45,7 +45,7 @@ public final class ClusterSettings {
                   wanted,
                   1,
                   AccessLimits.REQUESTS_PER_SECOND_MAX,
-                  "a second"));
+                  "per second"));
     }
   }
 
@@ -95,7 +95,7 @@ public final class ClusterSettings {
               new Command.Transact(
                   List.of(
                       AccessException.demand(
-                          precondition, "what is set for the cluster", PATH, present)),
+                          precondition, "the cluster configuration", PATH, present)),
                   changes),
               done -> done.revision());
         });

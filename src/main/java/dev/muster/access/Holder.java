@@ -65,11 +65,11 @@ public record Holder(Kind kind, String name) {
     if (kind.isEmpty() || isNobody || PlainText.firstFault(text).isPresent()) {
       throw new AccessException(
           AccessException.Reason.INVALID_HOLDER,
-          "who has a role is told as "
+          "A role holder must be plain text in one of these forms: "
               + Arrays.stream(Kind.values())
                   .map(each -> each.example)
                   .collect(Collectors.joining(", "))
-              + ", in plain text");
+              + ".");
     }
     return new Holder(kind.get(), text.substring(kind.get().prefix.length()));
   }

@@ -44,7 +44,7 @@ final class PasswordHash {
   static boolean isOf(String kept, String password) {
     Matcher parts = FORM.matcher(kept);
     if (!parts.matches()) {
-      throw new IllegalStateException("a user's password is kept in a form that is not known");
+      throw new IllegalStateException("The stored password hash has an unknown format.");
     }
     byte[] salt = Base64.getDecoder().decode(parts.group(4));
     byte[] expected = Base64.getDecoder().decode(parts.group(5));

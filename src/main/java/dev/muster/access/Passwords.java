@@ -74,7 +74,8 @@ final class Passwords {
       return CompletableFuture.supplyAsync(work, workers);
     } catch (RejectedExecutionException full) {
       return CompletableFuture.failedFuture(
-          new TooManySignInsException("this node looks at as many passwords as it may", 1_000));
+          new TooManySignInsException(
+              "This node is verifying too many passwords. Try again shortly.", 1_000));
     }
   }
 
@@ -136,8 +137,7 @@ final class Passwords {
     if (own.chars().distinct().count() < OWN_CHARACTERS_MIN) {
       throw new AccessException(
           AccessException.Reason.WEAK_PASSWORD,
-          "the password is one that is guessed first; take some words that nobody else puts"
-              + " together");
+          "The password is too easy to guess. Use a passphrase of several unrelated words.");
     }
   }
 }

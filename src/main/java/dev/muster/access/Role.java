@@ -18,16 +18,16 @@ import org.pcollections.TreePMap;
  */
 public record Role(String name, String description, List<Grant> grants, List<Holder> holders) {
   public static final String NAME_RULE =
-      "1 to 64 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit";
+      "1 to 64 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit";
 
   /** Everything. */
   public static final Role ADMIN =
-      new Role("admin", "Everything", List.of(new Grant(EnumSet.allOf(Verb.class), Address.ALL)));
+      new Role("admin", "Full access", List.of(new Grant(EnumSet.allOf(Verb.class), Address.ALL)));
 
   /** Reads everything but who has access, and what was done by force. */
   public static final Role READER =
       new Role(
-          "reader", "Reads everything", List.of(new Grant(EnumSet.of(Verb.READ), Address.ALL)));
+          "reader", "Read-only access", List.of(new Grant(EnumSet.of(Verb.READ), Address.ALL)));
 
   /** These are there always, and are what they are. */
   public static final List<Role> BUILT_IN = List.of(ADMIN, READER);

@@ -54,7 +54,7 @@ public final class Roles {
           if (present == null && all != null && all.children().size() >= AccessLimits.ROLES_MAX) {
             throw new AccessException(
                 AccessException.Reason.TOO_MANY,
-                "there are " + AccessLimits.ROLES_MAX + " roles, as many as there may be");
+                "The limit of " + AccessLimits.ROLES_MAX + " roles has been reached.");
           }
           List<Change> changes = new ArrayList<>();
           changes.add(new Change.Ensure(PATH, Life.persistent()));
@@ -95,11 +95,11 @@ public final class Roles {
     if (Role.BUILT_IN.stream().anyMatch(role -> role.name().equals(name))) {
       throw new AccessException(
           AccessException.Reason.BUILT_IN,
-          "the role '" + name + "' is there always, and is what it is");
+          "Role '" + name + "' is built in and cannot be changed or deleted.");
     }
     if (!Role.isName(name)) {
       throw new AccessException(
-          AccessException.Reason.INVALID_NAME, "the name of a role is " + Role.NAME_RULE);
+          AccessException.Reason.INVALID_NAME, "A role name must be " + Role.NAME_RULE + ".");
     }
   }
 
@@ -118,7 +118,7 @@ public final class Roles {
               if (Token.roles(node).contains(name)) {
                 throw new AccessException(
                     AccessException.Reason.ROLE_IN_USE,
-                    "the " + what + " '" + holder + "' has the role '" + name + "'");
+                    "Role '" + name + "' is still assigned to " + what + " '" + holder + "'.");
               }
             });
   }
@@ -145,7 +145,7 @@ public final class Roles {
     Role role = find(state, name);
     if (role == null) {
       throw new AccessException(
-          AccessException.Reason.UNKNOWN_ROLE, "there is no role '" + name + "'");
+          AccessException.Reason.UNKNOWN_ROLE, "Role '" + name + "' does not exist.");
     }
     return role;
   }

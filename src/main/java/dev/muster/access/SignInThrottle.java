@@ -39,8 +39,7 @@ final class SignInThrottle {
     long wait = before == null ? 0 : before.lastMillis + pause(before.count) - now;
     if (wait > 0) {
       throw new TooManySignInsException(
-          "too many tries were wrong; the next one is looked at in " + (wait + 999) / 1_000 + " s",
-          wait);
+          "Too many failed sign-in attempts. Try again in " + (wait + 999) / 1_000 + " s.", wait);
     }
     failures.remove(who); // to be the last
     if (failures.size() >= AccessLimits.FAILING_MAX) {

@@ -159,7 +159,7 @@ public final class SignIns {
   private static AccessException wrong() {
     return new AccessException(
         AccessException.Reason.WRONG_PASSWORD,
-        "no user has this name and this password, or they are disabled");
+        "The username or password is incorrect, or the user is disabled.");
   }
 
   /**
@@ -314,7 +314,7 @@ public final class SignIns {
     long now = clock.getAsLong();
     if (secret == null || user == null || signIn == null || isOver(signIn, now)) {
       throw new AccessException(
-          AccessException.Reason.INVALID_TOKEN, "you are not signed in any more: sign in again");
+          AccessException.Reason.INVALID_TOKEN, "Your session has ended. Sign in again.");
     }
     uses.note(Users.PATH.child(secret.name()).child(digest), signIn, now);
     return User.of(secret.name(), user).identity();

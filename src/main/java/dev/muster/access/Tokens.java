@@ -82,7 +82,7 @@ public final class Tokens {
     long now = clock.getAsLong();
     if (token.isExpired(now)) {
       throw new AccessException(
-          AccessException.Reason.INVALID_TOKEN, "the token '" + token.name() + "' has expired");
+          AccessException.Reason.INVALID_TOKEN, "The token '" + token.name() + "' has expired.");
     }
     uses.note(path, node, now);
     return token;
@@ -91,7 +91,7 @@ public final class Tokens {
   private static AccessException invalid() {
     return new AccessException(
         AccessException.Reason.INVALID_TOKEN,
-        "the token is none of this cluster's: it may have been deleted");
+        "The token is not valid for this cluster. It may have been deleted.");
   }
 
   // ---- giving and taking
@@ -109,7 +109,7 @@ public final class Tokens {
     public Wish {
       if (!Role.isName(name)) {
         throw new AccessException(
-            AccessException.Reason.INVALID_NAME, "the name of a token is " + Role.NAME_RULE);
+            AccessException.Reason.INVALID_NAME, "A token name must be " + Role.NAME_RULE + ".");
       }
       roles = roles.stream().distinct().toList();
       Limits.atMost("access.roles", roles.size(), AccessLimits.ROLES_OF_ONE_MAX, "roles");
@@ -157,13 +157,13 @@ public final class Tokens {
       if (all.child(wish.name()) != null) {
         throw new AccessException(
             AccessException.Reason.ALREADY_EXISTS,
-            "there is a token '" + wish.name() + "'; delete it first, or take another name");
+            "Token '" + wish.name() + "' already exists. Delete it first or choose another name.");
       }
       int gone = forgetExpired(all, now, changes);
       if (all.children().size() - gone >= AccessLimits.TOKENS_MAX) {
         throw new AccessException(
             AccessException.Reason.TOO_MANY,
-            "there are " + AccessLimits.TOKENS_MAX + " tokens, as many as there may be");
+            "The limit of " + AccessLimits.TOKENS_MAX + " tokens has been reached.");
       }
     }
     for (String role : wish.roles()) {
@@ -264,7 +264,7 @@ public final class Tokens {
     Node node = Role.isName(name) ? state.tree().find(PATH.child(name)) : null;
     if (node == null) {
       throw new AccessException(
-          AccessException.Reason.UNKNOWN_TOKEN, "there is no token '" + name + "'");
+          AccessException.Reason.UNKNOWN_TOKEN, "Token '" + name + "' does not exist.");
     }
     return Token.of(name, node);
   }

@@ -66,7 +66,7 @@ public final class Users {
     public Wish {
       if (!Role.isName(name)) {
         throw new AccessException(
-            AccessException.Reason.INVALID_NAME, "the name of a user is " + Role.NAME_RULE);
+            AccessException.Reason.INVALID_NAME, "A username must be " + Role.NAME_RULE + ".");
       }
       roles = roles.stream().distinct().toList();
       Limits.atMost("access.roles", roles.size(), AccessLimits.ROLES_OF_ONE_MAX, "roles");
@@ -137,7 +137,7 @@ public final class Users {
           if (present != null && drawn != null && !wish.draws()) {
             throw new AccessException(
                 AccessException.Reason.ALREADY_EXISTS,
-                "somebody else has just created the user '" + wish.name() + "'");
+                "User '" + wish.name() + "' was just created by another request.");
           }
           List<Guard> guards = new ArrayList<>(List.of(asSeen));
           for (String role : wish.roles()) {
@@ -179,7 +179,7 @@ public final class Users {
     if (all != null && all.children().size() >= AccessLimits.USERS_MAX) {
       throw new AccessException(
           AccessException.Reason.TOO_MANY,
-          "there are " + AccessLimits.USERS_MAX + " users, as many as there may be");
+          "The limit of " + AccessLimits.USERS_MAX + " users has been reached.");
     }
   }
 
@@ -229,7 +229,7 @@ public final class Users {
 
   private static AccessException unknown(String name) {
     return new AccessException(
-        AccessException.Reason.UNKNOWN_USER, "there is no user '" + name + "'");
+        AccessException.Reason.UNKNOWN_USER, "User '" + name + "' does not exist.");
   }
 
   /** Some of the users, by name, after one; {@code ""} for the first ones. */

@@ -96,7 +96,7 @@ public final class AllJournals implements AutoCloseable {
 
   private static byte[] reading(long askedAt, long millis, Reading reading) {
     if (System.nanoTime() - askedAt >= TimeUnit.MILLISECONDS.toNanos(millis)) {
-      throw new IllegalStateException("nobody waits for the answer any more");
+      throw new IllegalStateException("The request timed out before it was processed.");
     }
     try {
       return reading.read();

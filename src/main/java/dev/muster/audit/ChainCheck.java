@@ -39,10 +39,10 @@ final class ChainCheck {
       JournalWriter.Extent extent = writer.extent();
       List<Known> known = new ArrayList<>();
       if (remembered != null) {
-        known.add(new Known("the cluster remembers", remembered));
+        known.add(new Known("the cluster checkpointed", remembered));
       }
       if (extent.newest().number() > 0) {
-        known.add(new Known("the node has written", extent.newest()));
+        known.add(new Known("the node wrote", extent.newest()));
       }
       try {
         Verdict verdict = new ChainCheck(known).check(extent.files());
@@ -51,7 +51,7 @@ final class ChainCheck {
             ? new Verdict(
                 verdict.first(),
                 verdict.last(),
-                "the node has not written record " + verdict.last())
+                "Record " + verdict.last() + " was not written by this node.")
             : verdict;
       } catch (NoSuchFileException forgotten) { // just now: a file that was not listed tells so
         if (left == 1) {
@@ -99,22 +99,22 @@ final class ChainCheck {
   private String add(String line) {
     Place place = Line.place(line);
     if (place == null) {
-      return "what follows record " + last + " is no record";
+      return "The line after record " + last + " is not a valid record.";
     }
     long number = place.number();
     if (first == 0) {
       first = number;
     } else if (number != last + 1) {
-      return "record " + last + " is followed by record " + number;
+      return "Record " + last + " is followed by record " + number + ".";
     } else if (!line.endsWith("\"previous\":\"" + lastHash + "\"}")) {
-      return "record " + last + " is not what it was when record " + number + " was written";
+      return "Record " + last + " was modified after record " + number + " was written.";
     }
     last = number;
     lastHash = Line.hash(line);
     keptFrom = Math.max(keptFrom, Line.keptFrom(line));
     for (Known one : known) {
       if (one.head.number() == number && !one.head.hash().equals(lastHash)) {
-        return "record " + number + " is not the one that " + one.who;
+        return "Record " + number + " differs from the one that " + one.who + ".";
       }
     }
     return "";
@@ -122,11 +122,11 @@ final class ChainCheck {
 
   private String atEnd() {
     if (first > keptFrom) {
-      return "the records before " + first + " are missing";
+      return "The records before " + first + " are missing.";
     }
     for (Known one : known) {
       if (one.head.number() < first || one.head.number() > last) {
-        return one.who + " record " + one.head.number() + ", which is missing";
+        return "Record " + one.head.number() + " is missing, although " + one.who + " it.";
       }
     }
     return "";

@@ -49,7 +49,7 @@ final class HeadKeeper {
       }
       tell(journal.head());
     } catch (IOException unreadable) { // tried again the next time
-      LOG.warn("the audit trail cannot be compared with what the cluster remembers", unreadable);
+      LOG.warn("Cannot compare the audit log with the cluster's checkpoint", unreadable);
     }
   }
 
@@ -63,7 +63,7 @@ final class HeadKeeper {
                     told = head;
                     journal.remembered(head);
                   } else {
-                    LOG.debugf(failure, "the end of the audit trail is not remembered: %s", reply);
+                    LOG.debugf(failure, "Cannot checkpoint the audit log: %s", reply);
                   }
                 });
   }

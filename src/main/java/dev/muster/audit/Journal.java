@@ -199,7 +199,8 @@ public final class Journal implements AutoCloseable {
   private void tell(Exception failed) {
     if (!failing) {
       failing = true;
-      LOG.errorf(failed, "the audit trail cannot be written to %s; going on without", directory);
+      LOG.errorf(
+          failed, "Cannot write the audit log to %s; continuing without auditing", directory);
     }
   }
 
@@ -253,13 +254,13 @@ public final class Journal implements AutoCloseable {
   void demand(Head remembered) throws IOException {
     if (!ChainCheck.has(directory, remembered)) {
       LOG.errorf(
-          "the audit trail in %s lacks record %d, or it was changed: see docs/audit.md",
+          "Audit log in %s: record %d is missing or was modified. See docs/audit.md",
           directory, remembered.number());
       Map<String, String> facts =
           Map.of("number", Long.toString(remembered.number()), "sha256", remembered.hash());
       record(Attempt.byNode("audit.break", facts)).join();
       if (lost.get() > 0) {
-        throw new IOException("this cannot be recorded now");
+        throw new IOException("The audit log is not writable.");
       }
       writer.force();
     }
@@ -277,7 +278,7 @@ public final class Journal implements AutoCloseable {
     try {
       thread.submit(this::finish).get(CLOSE_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException failed) {
-      LOG.warn("the audit trail was not closed in time", failed);
+      LOG.warn("Timed out closing the audit log", failed);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -188,7 +188,7 @@ final class JournalWriter {
         Files.deleteIfExists(file.path());
       }
     } catch (IOException failed) { // tried again with the next file
-      LOG.warnf(failed, "old files of the audit trail in %s cannot be deleted", directory);
+      LOG.warnf(failed, "Cannot delete old audit log files in %s", directory);
     }
   }
 

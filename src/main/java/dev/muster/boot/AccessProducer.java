@@ -27,9 +27,11 @@ class AccessProducer {
     LOG.info(
         switch (admittance) {
           case THIS_MACHINE ->
-              "everybody on this machine may do everything; nobody else reaches it";
-          case TOKENS -> "only who proves who they are may do anything";
-          case EVERYBODY -> "everybody who reaches this node may do everything";
+              "Authentication is disabled: the node is reachable only from this machine, and"
+                  + " all callers have full access";
+          case TOKENS -> "Authentication is required";
+          case EVERYBODY ->
+              "Authentication is disabled: anyone who can reach this node has full access";
         });
     return admittance;
   }

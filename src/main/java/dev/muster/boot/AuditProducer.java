@@ -64,7 +64,7 @@ class AuditProducer {
   private static CannotStartException wrong(String what) {
     return new CannotStartException(
         StartFailures.CONFIGURATION,
-        "the configuration is wrong: " + what,
+        "Invalid configuration: " + what,
         new IllegalArgumentException(what));
   }
 

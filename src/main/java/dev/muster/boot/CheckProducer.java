@@ -73,7 +73,7 @@ class CheckProducer {
 
   void start(@Observes StartupEvent event, Checks checks) {
     if (checks.runner != null) {
-      LOG.info("active health checks run");
+      LOG.info("Active health checks are enabled");
       checks.runner.start();
     }
   }

@@ -45,8 +45,8 @@ public class ClientAuthentication implements HttpServerOptionsCustomizer {
           StartFailures.CONFIGURATION,
           "muster.access.client-certificates="
               + wanted.name().toLowerCase(Locale.ROOT)
-              + " needs a certificate of the server's own (quarkus.tls.key-store.pem.*), and those"
-              + " who issue the clients' (quarkus.tls.trust-store.pem.certs)",
+              + " requires a server certificate (quarkus.tls.key-store.pem.*) and the CA"
+              + " certificates of the clients (quarkus.tls.trust-store.pem.certs).",
           null);
     }
     options.setClientAuth(wanted);

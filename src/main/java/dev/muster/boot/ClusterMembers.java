@@ -60,7 +60,7 @@ final class ClusterMembers {
     if (members.stream().map(member -> member.host + ":" + member.port).distinct().count()
         < members.size()) {
       throw new IllegalArgumentException(
-          "muster.cluster.members names the same host and port twice: '" + text + "'");
+          "muster.cluster.members lists the same host and port twice: '" + text + "'");
     }
     Member own =
         members.stream()
@@ -69,9 +69,9 @@ final class ClusterMembers {
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
-                        "muster.cluster.members does not name this node, '"
+                        "muster.cluster.members must include this node, '"
                             + self
-                            + "' (muster.node.name), but only "
+                            + "' (muster.node.name), but lists only "
                             + members.stream().map(Member::name).toList()));
     return new RaftConfig(
         config.cluster().name(),
@@ -99,8 +99,8 @@ final class ClusterMembers {
     }
     if (!missing.isEmpty()) {
       throw new IllegalArgumentException(
-          "TLS between members needs a certificate, its key and a CA, but there is no "
-              + String.join(" and no ", missing));
+          "TLS between members requires a certificate, its key and a CA. Missing: "
+              + String.join(", ", missing));
     }
     return new MemberFiles(
         tls.certificate().orElseThrow(),
@@ -113,14 +113,15 @@ final class ClusterMembers {
     Matcher matcher = MEMBER.matcher(text);
     if (!matcher.matches()) {
       throw new IllegalArgumentException(
-          "muster.cluster.members must be a comma-separated list of name@host:port, but holds '"
+          "muster.cluster.members must be a comma-separated list of name@host:port, but"
+              + " contains '"
               + text
               + "'");
     }
     int port = Integer.parseInt(matcher.group("port"));
     if (port < 1 || port > 65_535) {
       throw new IllegalArgumentException(
-          "muster.cluster.members must name ports from 1 to 65535, but holds '" + text + "'");
+          "muster.cluster.members must use ports from 1 to 65535, but contains '" + text + "'");
     }
     // JGroups takes an address of IPv6 without the brackets.
     String host = matcher.group("host").replaceAll("^\\[|]$", "");

@@ -79,15 +79,15 @@ class DnsProducer {
               .toCompletionStage()
               .toCompletableFuture()
               .get(LISTEN_SECONDS, TimeUnit.SECONDS);
-      LOG.infof("DNS for %s at %s port %d", settings.domain(), settings.address(), port);
+      LOG.infof("Serving DNS for %s at %s port %d", settings.domain(), settings.address(), port);
     } catch (ExecutionException | TimeoutException failed) {
       throw new CannotStartException(
           StartFailures.CONFIGURATION,
-          "DNS cannot listen at "
+          "Cannot listen for DNS on "
               + where
               + ": "
               + StartFailures.oneLine(failed.getCause() == null ? failed : failed.getCause())
-              + "; see muster.dns.address and muster.dns.port",
+              + ". Check muster.dns.address and muster.dns.port.",
           failed);
     }
   }

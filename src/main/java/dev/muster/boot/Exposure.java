@@ -35,13 +35,13 @@ final class Exposure {
     if (!alone && plain && !muster.insecure().plainHttp()) {
       throw new CannotStartException(
           StartFailures.CONFIGURATION,
-          "with quarkus.http.host="
+          "quarkus.http.host="
               + host
-              + " others reach it by plain HTTP, and tokens and contents can be read on their way."
-              + " Give it "
+              + " exposes plain HTTP to the network, so tokens and data could be intercepted."
+              + " Configure "
               + TLS
-              + "; or, where the network or a proxy sees to that, set"
-              + " muster.insecure.plain-http=true",
+              + ". If the network or a proxy already protects the traffic, set"
+              + " muster.insecure.plain-http=true.",
           null);
     }
     if (muster.insecure().noTokens()) {
@@ -64,11 +64,12 @@ final class Exposure {
         && !isLoopback(raft.bindAddress())) {
       throw new CannotStartException(
           StartFailures.CONFIGURATION,
-          "it would listen for the other members on "
+          "The cluster port on "
               + raft.bindAddress()
-              + " without TLS, and whoever reaches that can join the cluster, read and change all."
-              + " Give all members certificates (muster.cluster.tls.certificate, .key and .ca); or,"
-              + " where nobody else can reach it, set muster.insecure.plain-members=true",
+              + " has no TLS, so anyone who can reach it could join the cluster and read or"
+              + " change all data. Configure certificates on all members"
+              + " (muster.cluster.tls.certificate, .key and .ca). On a trusted network,"
+              + " set muster.insecure.plain-members=true.",
           null);
     }
   }

@@ -64,7 +64,7 @@ class FirstToken {
     try {
       created = tokens.createFirst(text, () -> keep(text));
     } catch (AccessException noToken) {
-      LOG.debugf("%s holds no token", file);
+      LOG.debugf("%s does not contain a token", file);
       return;
     }
     var unused =
@@ -85,7 +85,7 @@ class FirstToken {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (!told && !(cause instanceof UnavailableException)) {
       told = true;
-      LOG.warn("the cluster has no first token yet; trying on", cause);
+      LOG.warn("The initial admin token has not been created yet; retrying", cause);
     }
   }
 
@@ -95,8 +95,7 @@ class FirstToken {
           journal.record(
               Attempt.byNode(
                   "token.create", "access/tokens/" + NAME, Map.of("roles", Role.ADMIN.name())));
-      LOG.infof(
-          "the cluster's first token, an administrator's, is in %s: take it to a safe place", file);
+      LOG.infof("The initial admin token is in %s. Move it to a safe place.", file);
       return;
     }
     try {
@@ -112,7 +111,7 @@ class FirstToken {
         Files.delete(file);
       }
     } catch (IOException stays) {
-      LOG.debugf(stays, "%s stays: it opens nothing", file);
+      LOG.debugf(stays, "Cannot delete %s, which contains no valid token", file);
     }
   }
 
@@ -123,7 +122,7 @@ class FirstToken {
         write(text);
       }
     } catch (IOException failed) {
-      throw new UncheckedIOException("cannot keep the first token in " + file, failed);
+      throw new UncheckedIOException("Cannot write the initial admin token to " + file, failed);
     }
   }
 

@@ -114,7 +114,7 @@ class LedgerProducer {
     if (containerGrace.isNegative()) {
       throw StartFailures.wrongConfiguration(
           new IllegalArgumentException(
-              "muster.zookeeper.container-grace is " + containerGrace + "; it cannot be negative"));
+              "muster.zookeeper.container-grace must not be negative, but is " + containerGrace));
     }
     Exposure.of(ConfigProvider.getConfig(), config); // before it takes part in anything
     Exposure.ofMembers(raft, config);
@@ -124,7 +124,7 @@ class LedgerProducer {
         "%s: data in %s, %s",
         raft.raftId(),
         raft.directory().toAbsolutePath(),
-        raft.members().size() == 1 ? "a cluster of its own" : "members " + raft.members());
+        raft.members().size() == 1 ? "single-node cluster" : "members " + raft.members());
     try {
       DataDirectory.create(config.data().dir());
       ClusterNode node =

@@ -13,12 +13,8 @@ final class ProcessHalt implements Halt {
   public void halt(Reason reason, String message, Throwable cause) {
     try {
       LOG.fatalf(
-          cause,
-          "This node stops itself (%s, exit code %d): %s",
-          reason,
-          reason.exitCode(),
-          message);
-      System.err.println("Muster stopped itself: " + message);
+          cause, "This node is halting (%s, exit code %d): %s", reason, reason.exitCode(), message);
+      System.err.println("Muster halted: " + message);
       System.err.flush();
     } finally {
       Runtime.getRuntime().halt(reason.exitCode());

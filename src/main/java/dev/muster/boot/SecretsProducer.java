@@ -27,7 +27,7 @@ class SecretsProducer {
   KeyRing masterKeys(MusterConfig config) {
     MusterConfig.Secrets settings = config.secrets();
     if (settings.keys().isPresent() && settings.keyFile().isPresent()) {
-      throw wrong(KEYS + " and " + KEY_FILE + " are both set: use one of them");
+      throw wrong(KEYS + " and " + KEY_FILE + " are both set. Set only one of them.");
     }
     KeyCommand command = read(KEY_COMMAND, settings.keyCommand(), KeyCommand::of).orElse(null);
     Optional<KeyRing> keys = read(KEY_FILE, settings.keyFile(), file -> KeyRing.of(file, command));
@@ -37,9 +37,9 @@ class SecretsProducer {
     if (keys.isEmpty() && command != null) {
       throw wrong(
           KEY_COMMAND
-              + " is set, but not by which id it knows a key: set "
+              + " is set, but no key uses it. Set "
               + KEYS
-              + ", such as to '2026a:command'");
+              + ", for example to '2026a:command'.");
     }
     return keys.orElse(MasterKeys.NONE);
   }
@@ -52,8 +52,8 @@ class SecretsProducer {
               List<String> broken = keys.broken();
               if (!broken.isEmpty()) {
                 LOG.warnf(
-                    "secrets: the master keys %s do not work on this node: mend its %s before"
-                        + " secrets depend on them",
+                    "Secrets: the master keys %s do not work on this node. Fix %s before"
+                        + " secrets depend on them.",
                     broken, KEY_COMMAND);
               }
             });

@@ -33,7 +33,7 @@ final class StartFailures {
     }
     CannotStartException known = find(failure);
     if (known == null) {
-      LOG.errorf(failure, "This node cannot start: an unexpected error");
+      LOG.errorf(failure, "This node cannot start because of an unexpected error");
       System.exit(UNEXPECTED);
     } else {
       LOG.errorf("This node cannot start (exit code %d): %s", known.exitCode(), known.getMessage());
@@ -60,32 +60,32 @@ final class StartFailures {
 
   static CannotStartException wrongConfiguration(Throwable cause) {
     return new CannotStartException(
-        CONFIGURATION, "the configuration is wrong: " + oneLine(cause), cause);
+        CONFIGURATION, "Invalid configuration: " + oneLine(cause), cause);
   }
 
   static CannotStartException portInUse(String host, int port, Throwable cause) {
     return new CannotStartException(
         CONFIGURATION,
-        "it cannot listen for HTTP on "
+        "Cannot listen for HTTP on "
             + host
             + ":"
             + port
             + " ("
             + oneLine(cause)
-            + "). Stop what has that port (see 'ss -ltnp'), or set quarkus.http.port or"
-            + " quarkus.http.host",
+            + "). Stop the process that uses the port (see 'ss -ltnp'), or change"
+            + " quarkus.http.port or quarkus.http.host.",
         cause);
   }
 
   static CannotStartException raftPortInUse(String listening, Throwable why, Throwable failure) {
     return new CannotStartException(
         CONFIGURATION,
-        "it cannot listen for the other members on "
+        "Cannot listen for cluster members on "
             + listening
             + " ("
             + oneLine(why)
-            + "). Stop what has that port (see 'ss -ltnp'), or set muster.cluster.members on all"
-            + " nodes, or muster.cluster.bind-address, right",
+            + "). Stop the process that uses the port (see 'ss -ltnp'), or correct"
+            + " muster.cluster.members (on all nodes) or muster.cluster.bind-address.",
         failure);
   }
 
@@ -110,24 +110,24 @@ final class StartFailures {
       if (cause instanceof FileSystemException) {
         return new CannotStartException(
             CONFIGURATION,
-            "it cannot use its data directory "
+            "Cannot use the data directory "
                 + directory
                 + " ("
                 + cause.getClass().getSimpleName()
                 + ": "
                 + oneLine(cause)
-                + "). Let its user write there, or set muster.data.dir",
+                + "). Give the server's user write permission, or change muster.data.dir.",
             failure);
       }
     }
     if (failure instanceof IOException) {
       return new CannotStartException(
           Halt.Reason.DISK.exitCode(),
-          "reading or writing "
+          "Cannot read or write "
               + directory
-              + " failed ("
+              + " ("
               + failure
-              + "). See to the disk, then start again",
+              + "). Check the disk, then restart the node.",
           failure);
     }
     return failure instanceof IllegalStateException

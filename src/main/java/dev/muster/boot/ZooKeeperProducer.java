@@ -118,7 +118,7 @@ class ZooKeeperProducer {
             door.port().isEmpty());
     if (door.tlsPort().isPresent()) {
       NetServerOptions secured = tls.options(door.tlsPort().getAsInt());
-      String where = secured.getHost() + " port " + secured.getPort() + ", by TLS";
+      String where = secured.getHost() + " port " + secured.getPort() + " (TLS)";
       isServed |= await(server.listen(secured), where, "muster.zookeeper.tls-port", false);
     }
     if (!isServed) {
@@ -126,10 +126,10 @@ class ZooKeeperProducer {
       return;
     }
     Gauge.builder("muster.zookeeper.connections", server, ZooKeeperServer::connections)
-        .description("ZooKeeper's clients that are connected to this node")
+        .description("ZooKeeper clients connected to this node")
         .register(registry);
     FunctionCounter.builder("muster.zookeeper.requests", server, ZooKeeperServer::requests)
-        .description("Requests of ZooKeeper's clients to this node")
+        .description("ZooKeeper requests received by this node")
         .register(registry);
   }
 
@@ -145,26 +145,27 @@ class ZooKeeperProducer {
     try {
       Integer port =
           listening.toCompletionStage().toCompletableFuture().get(LISTEN_SECONDS, TimeUnit.SECONDS);
-      LOG.infof("ZooKeeper's clients are served at %s", where.replace(" port 0", " port " + port));
+      LOG.infof("Serving ZooKeeper clients at %s", where.replace(" port 0", " port " + port));
       return true;
     } catch (ExecutionException | TimeoutException failed) {
       Throwable cause = failed.getCause() == null ? failed : failed.getCause();
       if (cause instanceof BindException && isUsual) {
         // Often a ZooKeeper that is about to be replaced.
         LOG.warnf(
-            "port %d is taken, so ZooKeeper's clients are not served there; muster.zookeeper.port"
-                + " names another one",
+            "Port %d is in use, so ZooKeeper clients are not served on it. Set"
+                + " muster.zookeeper.port to a free port.",
             USUAL_PORT);
         return false;
       }
       throw new CannotStartException(
           StartFailures.CONFIGURATION,
-          "cannot listen for ZooKeeper's clients at "
+          "Cannot listen for ZooKeeper clients on "
               + where
               + ": "
               + StartFailures.oneLine(cause)
-              + "; see "
-              + settings,
+              + ". Check "
+              + settings
+              + ".",
           failed);
     }
   }

@@ -44,8 +44,8 @@ class ZooKeeperTls {
                 () ->
                     new CannotStartException(
                         StartFailures.CONFIGURATION,
-                        "muster.zookeeper.tls-port needs a certificate of the server's own"
-                            + " (quarkus.tls.key-store.pem.*)",
+                        "muster.zookeeper.tls-port requires a server certificate"
+                            + " (quarkus.tls.key-store.pem.*).",
                         null));
     NetServerOptions options =
         new NetServerOptions().setHost(Exposure.host(ConfigProvider.getConfig())).setPort(port);

@@ -30,11 +30,11 @@ final class BlockInput {
   Input next(String writer) throws IOException {
     byte[] frame = in.readNBytes(BlockOutput.FRAME_BYTES);
     if (frame.length < BlockOutput.FRAME_BYTES) {
-      throw damaged("it ends too early");
+      throw damaged("unexpected end of data");
     }
     int length = getInt(frame, 0);
     if (length < 0) {
-      throw damaged("its length is negative");
+      throw damaged("negative block length");
     }
     byte[] content = buffer;
     int read;
@@ -45,12 +45,12 @@ final class BlockInput {
       read = content.length;
     }
     if (read < length) {
-      throw damaged("it ends too early");
+      throw damaged("unexpected end of data");
     }
     crc.update(frame, 0, Integer.BYTES);
     crc.update(content, 0, length);
     if ((int) crc.getValue() != getInt(frame, Integer.BYTES)) {
-      throw damaged("its checksum is wrong");
+      throw damaged("checksum mismatch");
     }
     blocks++;
     return new Input(source, writer, content, 0, length);

@@ -42,7 +42,7 @@ final class Input {
 
   int octet() {
     if (position == limit) {
-      throw damaged("it ends too early");
+      throw damaged("unexpected end of data");
     }
     return buffer[position++] & 0xFF;
   }
@@ -50,7 +50,7 @@ final class Input {
   boolean bool() {
     int value = octet();
     if (value > 1) {
-      throw damaged("a yes or no is " + value);
+      throw damaged("invalid boolean value " + value);
     }
     return value == 1;
   }
@@ -78,7 +78,7 @@ final class Input {
   int zigzagInt() {
     long value = zigzag();
     if (value != (int) value) {
-      throw damaged("the number " + value + " does not fit 32 bits");
+      throw damaged("the number " + value + " does not fit in 32 bits");
     }
     return (int) value;
   }
@@ -99,9 +99,9 @@ final class Input {
       throw damaged(
           "a length or count is "
               + Long.toUnsignedString(count)
-              + " where "
+              + ", but only "
               + remaining()
-              + " bytes are left");
+              + " bytes remain");
     }
     return (int) count;
   }
@@ -122,7 +122,7 @@ final class Input {
     int length = count();
     String value = Utf8.decode(buffer, position, length);
     if (value == null) {
-      throw damaged("a text is not UTF-8");
+      throw damaged("a string is not valid UTF-8");
     }
     position += length;
     return value;
@@ -131,22 +131,25 @@ final class Input {
   /** Says that nothing may follow. */
   void end() {
     if (position != limit) {
-      throw damaged(remaining() + " bytes follow its end");
+      throw damaged(remaining() + " unexpected trailing bytes");
     }
   }
 
   private void need(int bytes) {
     if (remaining() < bytes) {
-      throw damaged("it ends too early");
+      throw damaged("unexpected end of data");
     }
   }
 
   /** The number of something is not in its table. */
   UnreadableException unknown(String kind, long number) {
-    String holds = source + " holds " + kind + " number " + Long.toUnsignedString(number);
+    String holds = source + " contains " + kind + " number " + Long.toUnsignedString(number);
     return new UnreadableException(
         writer.equals(Version.CURRENT)
-            ? holds + ", which Muster " + writer + " that wrote it never had: it is damaged"
+            ? holds
+                + ", which is unknown to the version that wrote it (Muster "
+                + writer
+                + "): the data is damaged"
             : holds
                 + ", written by Muster "
                 + writer

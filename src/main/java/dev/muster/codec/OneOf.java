@@ -32,7 +32,7 @@ final class OneOf<T> implements Wire<T> {
     for (Row<? extends T> row : rows) {
       byType.put(row.type(), row);
       if (byNumber[row.number()] != null) {
-        throw new IllegalArgumentException(kind + " number " + row.number() + " is there twice");
+        throw new IllegalArgumentException("Duplicate " + kind + " number " + row.number());
       }
       byNumber[row.number()] = row;
     }
@@ -42,7 +42,8 @@ final class OneOf<T> implements Wire<T> {
   public void write(Output out, T value) {
     Row<? extends T> row = byType.get(value.getClass());
     if (row == null) {
-      throw new IllegalArgumentException(kind + " " + value.getClass().getName() + " has no row");
+      throw new IllegalArgumentException(
+          "No encoding is registered for " + kind + " " + value.getClass().getName());
     }
     row.write(out, value);
   }

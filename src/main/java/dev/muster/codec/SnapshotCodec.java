@@ -46,7 +46,7 @@ public final class SnapshotCodec {
    */
   public static State read(InputStream in) throws IOException {
     if (!Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)) {
-      throw new UnreadableException(SOURCE + " does not begin as one of Muster does");
+      throw new UnreadableException(SOURCE + " does not start with a Muster snapshot header");
     }
     BlockInput blocks = new BlockInput(SOURCE, in);
     Input header = blocks.next("");
@@ -64,7 +64,7 @@ public final class SnapshotCodec {
       throw header.damaged(String.valueOf(refused.getMessage()), refused);
     }
     if (in.read() != -1) {
-      throw new UnreadableException(SOURCE + " is damaged: bytes follow its end");
+      throw new UnreadableException(SOURCE + " is damaged: unexpected trailing bytes");
     }
     return state;
   }
@@ -80,7 +80,7 @@ public final class SnapshotCodec {
       SnapshotWriter.write(state, (content, length) -> digest.update(content, 0, length));
       return digest.digest();
     } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java platform has SHA-256", impossible);
+      throw new IllegalStateException("SHA-256 is not available.", impossible);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }

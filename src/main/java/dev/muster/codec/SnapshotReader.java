@@ -109,7 +109,7 @@ final class SnapshotReader {
     for (Map.Entry<Long, TreeSet<Path>> owner : owned.entrySet()) {
       Session owning = sessions.get(owner.getKey());
       if (owning == null) {
-        throw in.damaged(owner.getValue().first() + " belongs to a session that is not there");
+        throw in.damaged(owner.getValue().first() + " belongs to a session that does not exist");
       }
       result = result.plus(owning.id(), owning.owningAll(TreePSet.fromSortedSet(owner.getValue())));
     }
@@ -126,7 +126,7 @@ final class SnapshotReader {
 
   private <K extends Comparable<K>, V> SortedRun<K, V> run(long count) {
     if (count < 0) {
-      throw in.damaged("a count is " + count);
+      throw in.damaged("negative count " + count);
     }
     return SortedRun.start((int) Math.min(count, CAPACITY_MAX));
   }

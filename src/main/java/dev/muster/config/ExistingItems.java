@@ -73,11 +73,11 @@ final class ExistingItems {
         ? null
         : new Outcome.Refused(
             Outcome.Reason.ITEMS_VIOLATE_SCHEMA,
-            "the item '"
+            "Item '"
                 + violations.get(0).item
                 + "' violates the schema: "
                 + violations.get(0).message()
-                + " Publish what satisfies it first, or use ?existing=allow",
+                + " Publish valid content first, or use ?existing=allow.",
             -1,
             Map.of("problems", List.copyOf(violations)));
   }
@@ -110,7 +110,7 @@ final class ExistingItems {
         "schema.items.time",
         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos),
         ConfigLimits.SCHEMA_ITEMS_MILLIS_MAX,
-        "ms of checking");
+        "ms of validation");
     if (content.format(name) == satisfying.get(content.data())) {
       return;
     }

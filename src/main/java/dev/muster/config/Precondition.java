@@ -26,25 +26,29 @@ public sealed interface Precondition {
   default Outcome.@Nullable Refused unmet(String what, @Nullable Node present) {
     long actual = present == null ? 0 : present.stat().modifiedRevision();
     if (this instanceof Absent && present != null) {
-      return new Outcome.Refused(Outcome.Reason.ALREADY_EXISTS, what + " exists", actual);
+      return new Outcome.Refused(
+          Outcome.Reason.ALREADY_EXISTS,
+          "Precondition failed: " + what + " already exists.",
+          actual);
     }
     if (this instanceof Present && present == null) {
       return new Outcome.Refused(
           Outcome.Reason.REVISION_CONFLICT,
-          what + " does not exist, but If-Match: * demands it",
+          "Precondition failed: " + what + " does not exist, but If-Match: * requires it.",
           0);
     }
     if (this instanceof Modified modified && modified.revision() != actual) {
       return new Outcome.Refused(
           Outcome.Reason.REVISION_CONFLICT,
           present == null
-              ? what + " does not exist"
-              : what
+              ? "Precondition failed: " + what + " does not exist."
+              : "Precondition failed: "
+                  + what
                   + " was last modified by revision "
                   + actual
                   + ", not "
                   + modified.revision()
-                  + ": read it again",
+                  + ". Read it again and retry.",
           actual);
     }
     return null;

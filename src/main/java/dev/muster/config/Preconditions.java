@@ -34,7 +34,7 @@ final class Preconditions {
             ? unchangedStat
             : done.outcomes().get(done.outcomes().size() - 1).stat();
     if (stat == null) {
-      throw new IllegalStateException("a put without a node: " + done);
+      throw new IllegalStateException("The write returned no node: " + done);
     }
     return new Outcome.Written(effect, done.revision(), stat, Releases.made(done), inPlace);
   }

@@ -112,7 +112,8 @@ public record Quota(long itemsMax, long bytesMax) {
             "bytesMax",
             bytes,
             quota.bytesMax,
-            "its configuration weighs %d bytes: delete items, keep less history, or raise it");
+            "Its configuration uses %d bytes. Delete items, retain less history or raise the"
+                + " quota.");
       }
       guards.add(new Guard.Lighter(branches(namespace), quota.bytesMax));
     }
@@ -129,7 +130,11 @@ public record Quota(long itemsMax, long bytesMax) {
         configs == null || nodes + newItems - 1 <= itemsMax ? nodes - 1 : Configs.count(configs);
     if (items + newItems > itemsMax) {
       return full(
-          namespace, "itemsMax", items, itemsMax, "it has %d items: delete some, or raise it");
+          namespace,
+          "itemsMax",
+          items,
+          itemsMax,
+          "It has %d items. Delete items or raise the quota.");
     }
     if (itemsMax < ConfigLimits.ITEMS_MAX) {
       // Each item that others add meanwhile is a node more, at least.
@@ -142,7 +147,7 @@ public record Quota(long itemsMax, long bytesMax) {
       String namespace, String limit, long actual, long max, String what) {
     return new Outcome.Refused(
         Outcome.Reason.NAMESPACE_FULL,
-        "the namespace '%s' has reached its '%s' of %d: ".formatted(namespace, limit, max)
+        "Namespace '%s' has reached its '%s' quota of %d. ".formatted(namespace, limit, max)
             + what.formatted(actual),
         actual,
         Map.of("limit", limit, "max", max));

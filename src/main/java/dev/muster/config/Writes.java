@@ -104,9 +104,9 @@ final class Writes {
                   return CompletableFuture.completedFuture(
                       new Outcome.Refused(
                           Outcome.Reason.CONTENTION,
-                          "others changed the same in between, "
+                          "The write conflicted with concurrent changes "
                               + attemptsMax
-                              + " times in a row: try again"));
+                              + " times in a row. Try again."));
                 }
                 // This node has applied what refused the attempt. What is answered all the same is
                 // answered by a fresh state, for there a ledger with fences looks at them.

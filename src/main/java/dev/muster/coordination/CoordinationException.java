@@ -81,23 +81,23 @@ public final class CoordinationException extends RuntimeException {
   static CoordinationException invalidName(String what) {
     return of(
         Reason.INVALID_NAME,
-        "the "
+        "The "
             + what
-            + "'s name has 1 to "
+            + " name must be 1 to "
             + CoordinationLimits.NAME_LENGTH_MAX
-            + " of the characters A-Z a-z 0-9 . _ - and starts with a letter or a digit");
+            + " characters from A-Z a-z 0-9 . _ - and start with a letter or digit.");
   }
 
   /** The namespace does not exist. */
   public static CoordinationException unknownNamespace(String namespace) {
     return of(
-        Reason.UNKNOWN_NAMESPACE, "namespace '" + namespace + "' does not exist: create it first");
+        Reason.UNKNOWN_NAMESPACE, "Namespace '" + namespace + "' does not exist. Create it first.");
   }
 
   static CoordinationException contention(int attempts) {
     return of(
         Reason.CONTENTION,
-        "others changed the same in between, " + attempts + " times in a row: try again");
+        "The write conflicted with concurrent changes " + attempts + " times in a row. Try again.");
   }
 
   public Reason reason() {

@@ -39,7 +39,8 @@ final class Outage {
       return CompletableFuture.failedFuture(
           new UnavailableException(
               UnavailableException.Outcome.NOT_DONE,
-              "the cluster did not answer those who came before, and this has waited behind them"));
+              "The request was not attempted because the cluster did not respond to the"
+                  + " requests queued before it."));
     }
     long beganNanos = now();
     return work.get()

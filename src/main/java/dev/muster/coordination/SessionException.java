@@ -27,18 +27,18 @@ public final class SessionException extends RuntimeException {
 
   public static SessionException noSession(String id) {
     return new SessionException(
-        Reason.NO_SESSION, "session " + id + " does not exist or has ended: open a new one");
+        Reason.NO_SESSION, "Session " + id + " does not exist or has ended. Open a new session.");
   }
 
   static SessionException invalidOwner(String fault) {
-    return new SessionException(Reason.INVALID_OWNER, "owner: " + fault);
+    return new SessionException(Reason.INVALID_OWNER, "Invalid owner: " + fault + ".");
   }
 
   static SessionException wrongSecret(long id) {
     return new SessionException(
         Reason.WRONG_SECRET,
-        "the secret given is not the one that was shown when session "
+        "The secret does not match session "
             + SessionId.format(id)
-            + " was opened");
+            + ". Send the secret returned when the session was opened.");
   }
 }

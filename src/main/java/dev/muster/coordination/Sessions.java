@@ -113,7 +113,7 @@ public final class Sessions {
     if (ledger.status().leader() == null) {
       throw new UnavailableException(
           UnavailableException.Outcome.NOT_DONE,
-          "this node knows of no leader that could hear that the session lives");
+          "The session cannot be renewed because this node has no known leader.");
     }
     heartbeats.heard(id);
   }

@@ -61,7 +61,7 @@ public sealed interface Change {
   record Ensure(Path path, Life life) implements Change {
     public Ensure {
       if (life.isEphemeral()) {
-        throw new IllegalArgumentException("ephemeral nodes cannot have children");
+        throw new IllegalArgumentException("Ephemeral nodes cannot have children.");
       }
     }
 

@@ -18,9 +18,10 @@ public final class LimitExceededException extends IllegalArgumentException {
             + " is "
             + value
             + (unit.isEmpty() ? "" : " " + unit)
-            + "; allowed is "
+            + ", but must be "
             + (min > 0 || value < min ? min + " to " : "at most ")
-            + max);
+            + max
+            + ".");
     this.limit = limit;
     this.value = value;
     this.min = min;

@@ -53,7 +53,7 @@ public final class Path implements Comparable<Path> {
       return NAMELESS;
     }
     if (!text.startsWith("/")) {
-      throw new InvalidPathException("a path starts with '/': " + printable(text));
+      throw new InvalidPathException("A path must start with '/': " + printable(text));
     }
     List<String> segments = new ArrayList<>();
     int start = 1;
@@ -120,7 +120,7 @@ public final class Path implements Comparable<Path> {
   public static String checkSegment(String segment) {
     checkNotEmpty(segment);
     if (segment.equals(".") || segment.equals("..")) {
-      throw new InvalidPathException("'.' and '..' are not allowed in a path");
+      throw new InvalidPathException("'.' and '..' are not allowed in a path.");
     }
     for (int i = 0; i < segment.length(); ) {
       int point = segment.codePointAt(i);
@@ -130,7 +130,7 @@ public final class Path implements Comparable<Path> {
         throw new InvalidPathException(
             String.format(
                 Locale.ROOT,
-                "character U+%04X at position %d of a segment is not allowed in a path",
+                "Character U+%04X at position %d of a segment is not allowed in a path.",
                 point,
                 i));
       }
@@ -142,7 +142,8 @@ public final class Path implements Comparable<Path> {
   private static String checkNotEmpty(String segment) {
     if (segment.isEmpty()) {
       throw new InvalidPathException(
-          "a segment of a path is empty: two slashes in a row, or one at the end");
+          "A path must not contain an empty segment (two consecutive slashes or a trailing"
+              + " slash).");
     }
     return segment;
   }

@@ -38,7 +38,7 @@ public record State(
   public Step apply(long position, Entry entry) {
     if (position <= applied) {
       throw new IllegalArgumentException(
-          "entry " + position + " comes after entry " + applied + " was applied");
+          "Cannot apply entry " + position + " after entry " + applied + ".");
     }
     Proposer known = proposers.get(entry.proposer());
     Proposer.Verdict verdict = Proposer.judge(known, entry);

@@ -64,7 +64,7 @@ public record Tree(Node root, PSortedSet<Path> perishable) {
 
   private static Node present(@Nullable Node node, Path path) {
     if (node == null) {
-      throw new IllegalStateException("no node on the way to " + path);
+      throw new IllegalStateException("A node is missing along the path " + path);
     }
     return node;
   }

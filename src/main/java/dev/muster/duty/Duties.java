@@ -72,7 +72,8 @@ public final class Duties implements AutoCloseable {
       return;
     }
     if (tenure != null && !isHeld(tenure)) {
-      LOG.warnf("another node has claimed the leader's duties in or before term %d; again", term);
+      LOG.warnf(
+          "Another node claimed the leader tasks in or before term %d; claiming them again", term);
       resign();
     }
     if (tenure == null) {
@@ -117,7 +118,7 @@ public final class Duties implements AutoCloseable {
           refused.why() == Refusal.REVISION_CONFLICT || refused.why() == Refusal.NODE_EXISTS;
       if (!overtaken && !complained) {
         complained = true;
-        LOG.errorf("could not claim the leader's duties, trying on: %s", refused.detail());
+        LOG.errorf("Failed to claim the leader tasks; retrying: %s", refused.detail());
       }
     }
   }
@@ -140,7 +141,7 @@ public final class Duties implements AutoCloseable {
     try {
       task.run();
     } catch (Throwable unexpected) { // an Error too: what is scheduled would not run again
-      LOG.error("a duty failed; it is tried again", unexpected);
+      LOG.error("A leader task failed; retrying", unexpected);
     }
   }
 
@@ -149,7 +150,7 @@ public final class Duties implements AutoCloseable {
     thread.shutdownNow();
     try {
       if (!thread.awaitTermination(2, TimeUnit.SECONDS)) {
-        LOG.warn("a duty still runs while this node closes");
+        LOG.warn("A leader task is still running during shutdown");
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();

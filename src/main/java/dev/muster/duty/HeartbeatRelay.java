@@ -91,7 +91,7 @@ public final class HeartbeatRelay implements Heartbeats, AutoCloseable {
         }
       }
     } catch (Throwable unexpected) { // an Error too: what is scheduled would not run again
-      LOG.error("could not carry heartbeats to the leader; trying again", unexpected);
+      LOG.error("Failed to forward heartbeats to the leader; retrying", unexpected);
     }
   }
 

@@ -358,7 +358,10 @@ public final class SessionExpiry implements Duty {
     try {
       millis = reprieve.keepMillis(session, nowMillis - each.heardAt);
     } catch (RuntimeException unexpected) {
-      LOG.errorf(unexpected, "session %x is silent and ends: nobody can say otherwise", each.id);
+      LOG.errorf(
+          unexpected,
+          "Expiring session %x: it missed its heartbeats and the protection check failed",
+          each.id);
       millis = 0;
     }
     if (millis > 0) {

@@ -78,7 +78,7 @@ public final class LiveState implements AutoCloseable {
   private void show(State next) {
     if (next.applied() < state.applied() || next.revision() < state.revision()) {
       throw new IllegalStateException(
-          "position %d, revision %d cannot follow position %d, revision %d"
+          "Position %d, revision %d cannot follow position %d, revision %d."
               .formatted(next.applied(), next.revision(), state.applied(), state.revision()));
     }
     state = next;
@@ -151,7 +151,7 @@ public final class LiveState implements AutoCloseable {
   public void close() {
     RuntimeException reason =
         new UnavailableException(
-            UnavailableException.Outcome.NOT_DONE, "this node is shutting down");
+            UnavailableException.Outcome.NOT_DONE, "This node is shutting down.");
     closed = reason;
     log.close(reason);
     List<Arrival> left = List.copyOf(arrivals.values());

@@ -46,11 +46,12 @@ public final class PeerBytes {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
       int found = in.readUnsignedByte();
       if (found != version) {
-        throw new IllegalArgumentException("unknown version " + found);
+        throw new IllegalArgumentException("Unknown peer message version " + found);
       }
       return reader.read(in);
     } catch (IOException malformed) {
-      throw new IllegalArgumentException("malformed bytes of another node", malformed);
+      throw new IllegalArgumentException(
+          "Received a malformed message from another node.", malformed);
     }
   }
 }

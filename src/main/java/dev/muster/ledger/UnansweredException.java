@@ -29,7 +29,7 @@ public final class UnansweredException extends RuntimeException {
    * @param node the name of the one that was asked
    */
   public UnansweredException(String node, Reason reason) {
-    super("node '" + node + "' did not answer: " + reason, null, false, false);
+    super("Node '" + node + "' did not respond: " + reason, null, false, false);
     this.node = node;
     this.reason = reason;
   }

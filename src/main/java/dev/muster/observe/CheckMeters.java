@@ -24,17 +24,17 @@ public class CheckMeters implements CheckListener {
     this.registry = registry;
     this.disputed =
         Counter.builder("muster.checks.disputed")
-            .description("Verdicts that were not written, since another node did not agree")
+            .description("Health check results discarded because another node disagreed")
             .register(registry);
   }
 
   /** Shows what a runner has to do. */
   public static void gauges(MeterRegistry registry, CheckRunner runner) {
     Gauge.builder("muster.checks.owned", runner, CheckRunner::owned)
-        .description("Active checks that this node runs")
+        .description("Active health checks run by this node")
         .register(registry);
     Gauge.builder("muster.checks.under.way", runner, CheckRunner::underWay)
-        .description("Probes of this node that wait for an answer")
+        .description("Probes in flight on this node")
         .register(registry);
   }
 
@@ -45,7 +45,7 @@ public class CheckMeters implements CheckListener {
             new Key(type, outcome),
             key ->
                 Timer.builder("muster.checks.probes")
-                    .description("Probes of this node, by the check's type and what was found")
+                    .description("Probes run by this node, by check type and result")
                     .tag("type", key.type)
                     .tag("outcome", key.outcome)
                     .register(registry))

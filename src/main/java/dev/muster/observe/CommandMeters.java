@@ -31,16 +31,16 @@ public class CommandMeters implements LedgerListener {
     this.registry = registry;
     this.entryCommands =
         DistributionSummary.builder("muster.entry.commands")
-            .description("Commands of this node in one entry of the log")
+            .description("Commands per log entry proposed by this node")
             .register(registry);
     this.entryBytes =
         DistributionSummary.builder("muster.entry.size")
-            .description("Size of this node's entries of the log")
+            .description("Size of the log entries proposed by this node")
             .baseUnit("bytes")
             .register(registry);
     this.fsync =
         Timer.builder("muster.fsync")
-            .description("Forcing this node's log to disk")
+            .description("Time to fsync this node's log")
             .publishPercentiles(0.5, 0.99)
             .register(registry);
   }
@@ -58,7 +58,7 @@ public class CommandMeters implements LedgerListener {
 
   private Timer timer(Key key) {
     return Timer.builder("muster.commands")
-        .description("Commands of this node, from submission to application on this node")
+        .description("Time from submitting a command on this node to applying it locally")
         .tag("kind", key.kind.getSimpleName())
         .tag("outcome", key.outcome)
         .publishPercentiles(0.5, 0.99)
@@ -72,7 +72,7 @@ public class CommandMeters implements LedgerListener {
             outcome,
             known ->
                 Counter.builder("muster.commands.unavailable")
-                    .description("Commands and reads of this node that no majority answered")
+                    .description("Commands and reads on this node that failed to reach a quorum")
                     .tag("outcome", known.name().toLowerCase(Locale.ROOT))
                     .register(registry))
         .increment();

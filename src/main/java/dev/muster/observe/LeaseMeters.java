@@ -12,13 +12,11 @@ public final class LeaseMeters {
   public static void gauges(MeterRegistry registry, Leases leases) {
     Gauge.builder("muster.services.protected", leases, Leases::protectedServices)
         .description(
-            "Services whose last known good instances are served on, as the leader decides; 0"
-                + " elsewhere")
+            "Services under mass-failure protection; reported by the leader, 0 on other nodes")
         .register(registry);
     Gauge.builder("muster.zones.protected", leases, Leases::protectedZones)
         .description(
-            "Zones that fell silent as a whole, whose instances are served on, as the leader decides;"
-                + " 0 elsewhere")
+            "Zones under mass-failure protection; reported by the leader, 0 on other nodes")
         .register(registry);
   }
 }

@@ -13,18 +13,18 @@ import java.util.function.ToDoubleFunction;
 @Startup
 public class LedgerMeters {
   LedgerMeters(MeterRegistry registry, Ledger ledger) {
-    gauge(registry, ledger, "muster.revision", "Revision of the state", l -> l.local().revision());
+    gauge(registry, ledger, "muster.revision", "Current store revision", l -> l.local().revision());
     gauge(
         registry,
         ledger,
         "muster.applied",
-        "Newest position of the log applied here",
+        "Last log index applied by this node",
         l -> l.local().applied());
     gauge(
         registry,
         ledger,
         "muster.committed",
-        "Newest position of the log known to be committed",
+        "Last log index known to be committed",
         l -> l.status().commitPosition());
     gauge(
         registry,
@@ -36,7 +36,7 @@ public class LedgerMeters {
         registry,
         ledger,
         "muster.tree.bytes",
-        "What the tree weighs against the data budget",
+        "Size of the tree, counted against the data budget",
         l -> l.local().tree().root().subtreeBytes());
     gauge(
         registry,
@@ -48,9 +48,9 @@ public class LedgerMeters {
         registry,
         ledger,
         "muster.clock.behind.seconds",
-        "How far this node's clock is behind the cluster's time, the newest of any entry",
+        "Lag of this node's clock behind the latest timestamp in the log",
         l -> Math.max(0, l.local().timeMillis() - System.currentTimeMillis()) / 1_000.0);
-    gauge(registry, ledger, "muster.sessions", "Sessions open", l -> l.local().sessions().size());
+    gauge(registry, ledger, "muster.sessions", "Open sessions", l -> l.local().sessions().size());
     gauge(
         registry,
         ledger,
@@ -61,24 +61,24 @@ public class LedgerMeters {
         registry,
         ledger,
         "muster.leader",
-        "1 if this node leads",
+        "1 if this node is the leader",
         l -> l.status().isLeader() ? 1 : 0);
     gauge(
         registry,
         ledger,
         "muster.watchers.parked",
-        "Long polls, streams and other watchers that wait on this node",
+        "Long polls, streams and other watchers waiting on this node",
         Ledger::parked);
-    gauge(registry, ledger, "muster.log.bytes", "Size of the log", l -> l.status().logBytes());
+    gauge(registry, ledger, "muster.log.bytes", "Size of the Raft log", l -> l.status().logBytes());
     gauge(
         registry,
         ledger,
         "muster.snapshot.bytes",
-        "Size of the newest snapshot",
+        "Size of the latest snapshot",
         l -> l.status().snapshotBytes());
     for (ClusterStatus.Member member : ledger.status().members()) {
       Gauge.builder("muster.member.lag", ledger, l -> lagOf(l, member.name()))
-          .description("Positions of the log that a member lacks; not a number where unknown")
+          .description("Log entries that a member is behind; NaN if unknown")
           .tag("member", member.name())
           .register(registry);
     }

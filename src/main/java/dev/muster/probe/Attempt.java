@@ -35,7 +35,7 @@ final class Attempt {
     this.vertx = vertx;
     this.target = target;
     this.spec = spec;
-    this.known = new ProbeResult.NotAsked("the node was too busy to begin");
+    this.known = new ProbeResult.NotAsked("the node was too busy to start the probe");
     this.timer = vertx.setTimer(spec.terms().timeoutMillis(), id -> timedOut());
   }
 
@@ -129,7 +129,7 @@ final class Attempt {
       InetAddress named = InetAddress.getByAddress(name, judged.getAddress());
       return SocketAddress.inetSocketAddress(new InetSocketAddress(named, target.port()));
     } catch (UnknownHostException impossible) {
-      throw new IllegalStateException("an address of another length", impossible);
+      throw new IllegalStateException("The IP address has an invalid length.", impossible);
     }
   }
 

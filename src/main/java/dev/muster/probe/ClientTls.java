@@ -39,7 +39,8 @@ final class ClientTls {
       }
       return factory(store);
     } catch (GeneralSecurityException | IOException impossible) {
-      throw new IllegalStateException("certificates that were readable before", impossible);
+      throw new IllegalStateException(
+          "Cannot load previously validated CA certificates.", impossible);
     }
   }
 
@@ -50,7 +51,7 @@ final class ClientTls {
       factory.init(store);
       return factory;
     } catch (GeneralSecurityException broken) {
-      throw new IllegalStateException("this Java trusts nobody", broken);
+      throw new IllegalStateException("Cannot load the JVM's default trust store.", broken);
     }
   }
 }

@@ -148,7 +148,7 @@ final class GrpcProbe {
       if (tag == (FIELD << 3 | WireFormat.WIRETYPE_VARINT)) {
         status = message.readEnum();
       } else if (!message.skipField(tag)) {
-        throw new IOException("no field");
+        throw new IOException("Invalid protobuf field.");
       }
     }
     return status;

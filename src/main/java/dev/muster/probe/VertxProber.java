@@ -79,7 +79,7 @@ public final class VertxProber implements Prober, AutoCloseable {
     try {
       lookups.execute(() -> lookUp(attempt, resolver));
     } catch (RejectedExecutionException full) {
-      attempt.finish(new ProbeResult.NotAsked("too many names are being looked up"));
+      attempt.finish(new ProbeResult.NotAsked("too many DNS lookups are in progress"));
     }
     return attempt.result();
   }
@@ -90,7 +90,7 @@ public final class VertxProber implements Prober, AutoCloseable {
     }
     String name = attempt.target().address();
     // Names are not the instance's business: that they are slow says nothing of it.
-    attempt.known(new ProbeResult.NotAsked("looking up " + name + " took too long"));
+    attempt.known(new ProbeResult.NotAsked("the DNS lookup of " + name + " timed out"));
     try {
       List<InetAddress> resolved = by.resolve(name);
       InetAddress judged = policy.judge(resolved);
@@ -101,7 +101,7 @@ public final class VertxProber implements Prober, AutoCloseable {
     } catch (UnknownHostException unknown) {
       attempt.finish(
           isNameServersFault(name, unknown)
-              ? new ProbeResult.NotAsked("no name server answers for " + name)
+              ? new ProbeResult.NotAsked("no DNS server responded for " + name)
               : ProbeResult.critical("the host name " + name + " is not known"));
     } catch (AddressRefusedException refused) {
       attempt.finish(ProbeResult.critical(Attempt.describe(refused)));

@@ -181,7 +181,7 @@ final class ChannelPeers implements Peers, Receiver {
       channel.send(message);
       return true;
     } catch (Exception failed) {
-      LOG.debugf("could not send to %s: %s", receiver, failed.getMessage());
+      LOG.debugf("Failed to send to %s: %s", receiver, failed.getMessage());
       return false;
     }
   }
@@ -201,13 +201,13 @@ final class ChannelPeers implements Peers, Receiver {
     Handler handler = handlers.get(kind);
     if (handler == null) {
       // A newer version may send what this one does not know.
-      LOG.debugf("passed over a message of unknown kind %d from %s", kind, sender);
+      LOG.debugf("Ignored a message of unknown kind %d from %s", kind, sender);
       return;
     }
     try {
       handler.handle(sender, content);
     } catch (RuntimeException malformed) {
-      LOG.warnf("passed over a malformed message of kind %d from %s: %s", kind, sender, malformed);
+      LOG.warnf("Ignored a malformed message of kind %d from %s: %s", kind, sender, malformed);
     }
   }
 }

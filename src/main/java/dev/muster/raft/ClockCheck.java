@@ -33,9 +33,8 @@ final class ClockCheck {
     if (aheadMillis > CLOCKS_APART_MILLIS_MAX && now - quietUntilNanos > 0) {
       quietUntilNanos = now + WARN_EVERY.toNanos();
       LOG.warnf(
-          "%s: the cluster's time is %d s ahead of this node's clock: this clock is slow, or"
-              + " another node's was fast; nodes with a ttl may live too long or too short. Are all"
-              + " nodes' clocks synchronized?",
+          "%s: the cluster's time is %d s ahead of this node's clock. TTL nodes may expire"
+              + " early or late. Check that the clocks of all members are synchronized.",
           self, aheadMillis / 1_000);
     }
   }

@@ -125,7 +125,10 @@ final class DivergenceGuard {
 
   private void halt(@Nullable Finding finding) {
     if (finding != null) {
-      halt.halt(finding.reason, finding.message, new IllegalStateException("the nodes differ"));
+      halt.halt(
+          finding.reason,
+          finding.message,
+          new IllegalStateException("The replicas have diverged."));
     }
   }
 
@@ -157,7 +160,8 @@ final class DivergenceGuard {
     if (dispute == null && own != null && !agrees) {
       dispute = new Dispute(self, members.size(), own, nowNanos);
       LOG.errorf(
-          "at or before entry %d the states of this node (%s) and of %s have come to differ; asking the others",
+          "State diverged at or before entry %d between this node (%s) and %s; checking with"
+              + " the other members",
           own.position(), self, member);
     }
     if (dispute != null && theirs.position() == dispute.position()) {
@@ -184,12 +188,14 @@ final class DivergenceGuard {
       case WRONG ->
           new Finding(
               Halt.Reason.DIVERGED,
-              "at or before entry %d the state of this node (%s) has come to differ from that of the majority: %s"
+              "State diverged at or before entry %d between this node (%s) and the majority: %s"
                   .formatted(open.position(), self, open));
       case LOST ->
           new Finding(
               Halt.Reason.DISPUTED,
-              "at or before entry %d the states of the nodes have come to differ, and no majority agrees: %s. This node (%s) keeps its data as they are. Copy every node's directory before anything else, then see \"When no majority agrees\" in docs/raft.md"
+              ("State diverged at or before entry %d, and no majority agrees: %s. This node (%s)"
+                      + " leaves its data unchanged. Back up every node's data directory first,"
+                      + " then see \"When no majority agrees\" in docs/raft.md")
                   .formatted(open.position(), open, self));
       case RIGHT, OPEN -> null;
     };

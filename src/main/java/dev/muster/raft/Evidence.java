@@ -46,11 +46,11 @@ final class Evidence {
       long kept = beside.filter(path -> path.getFileName().toString().startsWith(prefix)).count();
       if (kept >= KEPT_MAX) {
         throw new IOException(
-            "this node's state has diverged from the others' once more, and "
+            "This node's state has diverged again, and "
                 + kept
-                + " earlier ones are still beside "
+                + " earlier copies remain next to "
                 + directory
-                + ": report them, move them away, and start again");
+                + ". Report this as a bug, move the copies away and restart the node.");
       }
     }
   }
@@ -70,8 +70,8 @@ final class Evidence {
             directory.getFileName() + ".diverged-" + STAMP.format(Instant.now()));
     Files.move(directory, aside);
     LOG.errorf(
-        "this node's state had diverged from the others'; it was moved to %s, please report it. The node now starts empty and "
-            + "receives the leader's state.",
+        "This node's state diverged from the cluster and was moved to %s. Please report this as"
+            + " a bug. The node is starting empty and will sync from the leader.",
         aside);
   }
 }

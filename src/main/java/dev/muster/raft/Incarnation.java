@@ -28,7 +28,10 @@ final class Incarnation {
         previous = Long.parseLong(text);
       } catch (NumberFormatException damaged) {
         throw new IOException(
-            file + " should hold a number, but holds '" + text + "': delete it and start again",
+            file
+                + " must contain a number, but contains '"
+                + text
+                + "'. Delete the file and restart the node.",
             damaged);
       }
     }

@@ -31,8 +31,9 @@ final class KnownMembers {
     String before = Files.readString(file, StandardCharsets.UTF_8).trim();
     if (!before.equals(now)) {
       throw new IllegalStateException(
-          ("muster.cluster.members names %s, but the data in %s belong to a cluster of %s. Put the members back as they were; changing"
-                  + " them is not supported yet. To begin a new cluster, give this node an empty directory.")
+          ("muster.cluster.members lists %s, but the data in %s belongs to a cluster of %s."
+                  + " Membership changes are not supported yet, so restore the previous list."
+                  + " To start a new cluster, use an empty data directory.")
               .formatted(now, directory, before));
     }
   }

@@ -205,10 +205,10 @@ final class Questions {
   private void reply(
       Address asker, long number, byte @Nullable [] content, @Nullable Throwable failure) {
     if (content == null) {
-      LOG.warnf("could not answer a question of %s: %s", asker, failure);
+      LOG.warnf("Failed to handle a request from %s: %s", asker, failure);
       reply(asker, number, Status.FAILED, new byte[0]);
     } else if (content.length > Peers.ANSWER_BYTES_MAX) {
-      LOG.warnf("an answer of %d bytes to %s is too large", content.length, asker);
+      LOG.warnf("The response of %d bytes to %s is too large", content.length, asker);
       reply(asker, number, Status.TOO_LARGE, new byte[0]);
     } else {
       reply(asker, number, Status.ANSWERED, content);
@@ -217,7 +217,7 @@ final class Questions {
 
   private void reply(Address asker, long number, Status status, byte[] content) {
     if (!outlet.send(asker, ChannelPeers.ANSWER, frame(number, status.number, content))) {
-      LOG.debugf("could not answer %s", asker);
+      LOG.debugf("Failed to send a response to %s", asker);
     }
   }
 

@@ -44,23 +44,25 @@ public record RaftConfig(
     initialHosts = List.copyOf(initialHosts);
     check(
         cluster.matches(NAME),
-        "muster.cluster.name must be 1 to 64 of A-Z a-z 0-9 . _ - but is '" + cluster + "'");
+        "muster.cluster.name must be 1 to 64 characters from A-Z a-z 0-9 . _ - but is '"
+            + cluster
+            + "'");
     check(
         !members.isEmpty() && members.size() <= MEMBERS_MAX,
-        "members must name 1 to " + MEMBERS_MAX + " nodes, but names " + members.size());
+        "A cluster must have 1 to " + MEMBERS_MAX + " members, but has " + members.size());
     check(
         members.stream().distinct().count() == members.size(),
-        "members must be distinct, but are " + members);
+        "Member names must be distinct, but are " + members);
     check(
         members.contains(raftId),
-        "the id of this node, '" + raftId + "', must be one of the members " + members);
+        "This node's id, '" + raftId + "', must be one of the members " + members);
     check(
         members.stream().allMatch(id -> id.matches(NAME)),
-        "a member's id must be 1 to 64 of A-Z a-z 0-9 . _ - but members are " + members);
-    check(port >= 0 && port <= 65_535, "port must be 0 to 65535, but is " + port);
+        "Member names must be 1 to 64 characters from A-Z a-z 0-9 . _ - but are " + members);
+    check(port >= 0 && port <= 65_535, "The cluster port must be 0 to 65535, but is " + port);
     check(
         members.size() == 1 || !initialHosts.isEmpty(),
-        "with several members initial hosts are needed: host:port of each");
+        "A cluster with several members requires initial hosts (the host:port of each member)");
     check(snapshotLogBytes > 0, "snapshotLogBytes must be positive, but is " + snapshotLogBytes);
   }
 

@@ -275,7 +275,7 @@ public final class RaftLedger implements Ledger, AutoCloseable {
     if (leader == null) {
       LOG.infof("%s: no leader (term %d)", config.raftId(), term);
     } else {
-      LOG.infof("%s: %s leads term %d", config.raftId(), leader.raftId(), term);
+      LOG.infof("%s: %s is the leader for term %d", config.raftId(), leader.raftId(), term);
     }
     if (leader != null) {
       proposals.leaderChanged();
@@ -332,7 +332,7 @@ public final class RaftLedger implements Ledger, AutoCloseable {
     completions.shutdown();
     try {
       if (!completions.awaitTermination(2, TimeUnit.SECONDS)) {
-        LOG.warn("callers' continuations still run while this node closes");
+        LOG.warn("Request callbacks are still running during shutdown");
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
@@ -341,7 +341,8 @@ public final class RaftLedger implements Ledger, AutoCloseable {
       lock.close();
     } catch (IOException unexpected) {
       LOG.warn(
-          "the directory's lock could not be released; the end of the process does it", unexpected);
+          "Failed to release the data directory lock; it will be released when the process exits",
+          unexpected);
     }
   }
 

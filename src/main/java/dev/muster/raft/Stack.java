@@ -150,7 +150,7 @@ public final class Stack implements AutoCloseable {
         if (System.nanoTime() - until > 0) {
           throw refused;
         }
-        LOG.infof("%s: joining again: %s", config.raftId(), refused.getMessage());
+        LOG.infof("%s: retrying to join the cluster: %s", config.raftId(), refused.getMessage());
         Thread.sleep(pauseMillis);
         pauseMillis = Math.min(2 * pauseMillis, REJOIN_PAUSE_MILLIS_MAX);
       }
@@ -205,7 +205,7 @@ public final class Stack implements AutoCloseable {
     if (channel.isConnected()) {
       boolean handedOver = raft.handOver(HAND_OVER_MAX).join();
       if (!handedOver) {
-        LOG.warnf("%s: leaves although no follower has everything", config.raftId());
+        LOG.warnf("%s: leaving the cluster although no follower has caught up", config.raftId());
       }
     }
     channel.close();

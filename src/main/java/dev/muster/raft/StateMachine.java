@@ -32,7 +32,7 @@ final class StateMachine implements ReplicatedMachine {
       entry = EntryCodec.decode(index, buffer, offset, length);
     } catch (UnreadableException unreadable) {
       halt.halt(
-          Halt.Reason.UNREADABLE, "the log cannot be read: " + unreadable.getMessage(), unreadable);
+          Halt.Reason.UNREADABLE, "The log cannot be read: " + unreadable.getMessage(), unreadable);
       throw unreadable;
     }
     Step step = live.local().apply(index, entry);
@@ -52,11 +52,11 @@ final class StateMachine implements ReplicatedMachine {
     State state = SnapshotCodec.read(in);
     if (state.applied() > index) {
       throw new IOException(
-          "the snapshot at entry "
+          "The snapshot is named for entry "
               + index
-              + " holds entry "
+              + ", but contains entry "
               + state.applied()
-              + ": it is not what its name says");
+              + ".");
     }
     live.restore(state);
     divergence.restored();

@@ -32,7 +32,7 @@ final class Timers implements AutoCloseable {
           try {
             task.run();
           } catch (RuntimeException unexpected) {
-            LOG.errorf(unexpected, "%s failed; it runs again", name);
+            LOG.errorf(unexpected, "%s failed; it will run again", name);
           }
         };
     var unused =

@@ -35,10 +35,10 @@ final class Watchdog {
     } else if (++looksWithoutProgress >= STUCK_AFTER.toSeconds()) {
       halt.halt(
           Halt.Reason.STUCK,
-          "Raft's thread has made no round for "
+          "The Raft thread has made no progress for "
               + STUCK_AFTER.toSeconds()
-              + " s; is the disk answering?",
-          new IllegalStateException("stuck after round " + now));
+              + " s. Check that the disk is responding.",
+          new IllegalStateException("Stuck after iteration " + now));
     }
   }
 }

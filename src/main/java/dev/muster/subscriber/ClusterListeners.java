@@ -81,7 +81,7 @@ public final class ClusterListeners implements AutoCloseable {
       own.forget();
       tellArrived();
     } catch (Throwable unexpected) { // an Error too: what is scheduled would not run again
-      LOG.error("could not tidy up listeners; trying again", unexpected);
+      LOG.error("Failed to remove expired listeners; retrying", unexpected);
     }
   }
 
@@ -121,7 +121,7 @@ public final class ClusterListeners implements AutoCloseable {
             state -> {
               long now = clockMillis.getAsLong();
               if (now - askedAt >= ANSWER_MILLIS) {
-                throw new IllegalStateException("nobody waits for the answer any more");
+                throw new IllegalStateException("The request timed out before it was processed.");
               }
               return answer(question, new Present(state, items, now, peers.self()));
             },

@@ -19,7 +19,7 @@ public record Identity(@Nullable String client, String address, String agent) {
   public static final String NAME_RULE =
       "1 to "
           + SubscriberLimits.CLIENT_LENGTH_MAX
-          + " visible characters of ASCII, without space and slash";
+          + " printable ASCII characters, without spaces or slashes";
 
   private static final Pattern NAME =
       Pattern.compile("[!-.0-~]{1," + SubscriberLimits.CLIENT_LENGTH_MAX + "}");
@@ -28,7 +28,7 @@ public record Identity(@Nullable String client, String address, String agent) {
 
   public Identity {
     if (client != null && !isName(client)) {
-      throw new IllegalArgumentException("a client's name is " + NAME_RULE);
+      throw new IllegalArgumentException("A client name must be " + NAME_RULE + ".");
     }
     address = shortened(address);
     agent = shortened(agent);

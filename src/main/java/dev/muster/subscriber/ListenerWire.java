@@ -113,7 +113,7 @@ final class ListenerWire {
                 new Question.OfClients(
                     new Client.Wish(maybe(in), in.readBoolean(), in.readInt()), revision);
             case 4 -> new Question.Arrived(texts(in));
-            default -> throw new IllegalArgumentException("unknown question " + number);
+            default -> throw new IllegalArgumentException("Unknown peer request type " + number);
           };
         });
   }

@@ -73,7 +73,7 @@ final class SubscriberWire {
             case 2 -> new Question.Proven(path, in.readLong(), in.readLong(), in.readLong());
             case 3 -> new Question.Known(path, keys(in));
             case 4 -> new Question.Confirmed(path, in.readUTF(), in.readLong());
-            default -> throw new IllegalArgumentException("unknown question " + number);
+            default -> throw new IllegalArgumentException("Unknown peer request type " + number);
           };
         });
   }

@@ -101,7 +101,7 @@ public final class Subscribers implements AutoCloseable {
             }
           });
     } catch (Throwable unexpected) { // an Error too: what is scheduled would not run again
-      LOG.error("could not forget subscribers; trying again", unexpected);
+      LOG.error("Failed to remove expired subscribers; retrying", unexpected);
     }
   }
 
@@ -256,7 +256,7 @@ public final class Subscribers implements AutoCloseable {
     if (proofs.incrementAndGet() > SubscriberLimits.PROOFS_AT_ONCE_MAX) {
       proofs.decrementAndGet();
       return CompletableFuture.failedFuture(
-          new IllegalStateException("too many proofs are asked for at once"));
+          new IllegalStateException("Too many propagation checks are in progress."));
     }
     long endsAt = clockMillis.getAsLong() + waitMillis;
     return ledger

@@ -139,11 +139,11 @@ public final class RawTree {
   private static Written written(
       Wish wish, Command.Transact transact, @Nullable Node node, Reply.Done done) {
     if (transact.changes().isEmpty()) {
-      Stat stat = Objects.requireNonNull(node, "only a present node is left as it is").stat();
+      Stat stat = Objects.requireNonNull(node, "An unchanged node must exist.").stat();
       return new Written(wish.path(), stat, false, done.revision());
     }
     Reply.Outcome outcome = done.outcomes().get(done.outcomes().size() - 1);
-    Stat stat = Objects.requireNonNull(outcome.stat(), "what was put is there");
+    Stat stat = Objects.requireNonNull(outcome.stat(), "The write returned no node.");
     boolean created =
         transact.changes().get(transact.changes().size() - 1) instanceof Change.Create;
     return new Written(outcome.path(), stat, created, done.revision());

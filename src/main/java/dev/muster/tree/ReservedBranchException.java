@@ -12,8 +12,8 @@ public final class ReservedBranchException extends RuntimeException {
     super(
         "/"
             + path.segment(0)
-            + " is written through its own API only (namespaces, configs, services); reading and"
-            + " watching it here is fine",
+            + " is read-only in the tree API. Change it through its own API, such as namespaces,"
+            + " configs or services.",
         null,
         false,
         false);

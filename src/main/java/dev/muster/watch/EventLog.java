@@ -73,7 +73,10 @@ public final class EventLog implements AutoCloseable {
   public EventLog(int eventsMax, long bytesMax, int batchMax, int waitersMax, Executor executor) {
     if (eventsMax < 1 || eventsMax > 1 << 24 || batchMax < 1) {
       throw new IllegalArgumentException(
-          "eventsMax is 1 to 16777216 and batchMax 1 or more, not " + eventsMax + ", " + batchMax);
+          "eventsMax must be 1 to 16777216 and batchMax at least 1, but they are "
+              + eventsMax
+              + " and "
+              + batchMax);
     }
     this.history = new History(eventsMax, bytesMax);
     this.batchMax = batchMax;
@@ -103,11 +106,11 @@ public final class EventLog implements AutoCloseable {
       }
       if (of <= history.window().last() || of > revision) {
         throw new IllegalArgumentException(
-            "events of revision "
+            "Event revision "
                 + of
-                + " after "
+                + " must be after "
                 + history.window().last()
-                + ", up to "
+                + " and at most "
                 + revision);
       }
       wake(history.append(of, List.copyOf(events.subList(from, to))));
@@ -311,6 +314,6 @@ public final class EventLog implements AutoCloseable {
 
   @Override
   public void close() {
-    close(new IllegalStateException("the event log is closed"));
+    close(new IllegalStateException("The event log is closed."));
   }
 }

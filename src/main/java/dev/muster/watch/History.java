@@ -99,7 +99,8 @@ final class History {
   private Slot present(long index) {
     Slot slot = slot(index);
     if (slot == null) {
-      throw new IllegalStateException("slot " + index + " is gone: two threads append");
+      throw new IllegalStateException(
+          "Slot " + index + " is missing because of a concurrent append.");
     }
     return slot;
   }

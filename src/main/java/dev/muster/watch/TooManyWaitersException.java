@@ -7,7 +7,7 @@ public final class TooManyWaitersException extends RuntimeException {
   private final int waitersMax;
 
   public TooManyWaitersException(int waitersMax) {
-    super("this node holds " + waitersMax + " waiting callers, as many as it may");
+    super("This node has reached the limit of " + waitersMax + " waiting requests.");
     this.waitersMax = waitersMax;
   }
 

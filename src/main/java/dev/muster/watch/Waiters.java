@@ -153,7 +153,7 @@ final class Waiters {
   private Groups of(Scope scope) {
     Groups found = groups.get(scope);
     if (found == null) {
-      throw new IllegalStateException("no groups of " + scope);
+      throw new IllegalStateException("No waiter groups exist for " + scope);
     }
     return found;
   }

@@ -198,10 +198,10 @@ class TokensTest {
     assertTrue(authority.may(ledger.local(), who, Verb.READ, shop));
     assertFalse(authority.may(ledger.local(), who, Verb.PUBLISH, shop));
     assertEquals(
-        new Authority.Decision(true, "the role 'web' gives read on /namespaces/shop"),
+        new Authority.Decision(true, "Role 'web' grants read on /namespaces/shop."),
         authority.explain(ledger.local(), who, Verb.READ, shop));
     assertEquals(
-        "none of the roles web gives publish on /namespaces/shop/configs/web",
+        "None of the assigned roles (web) grants publish on /namespaces/shop/configs/web.",
         authority.explain(ledger.local(), who, Verb.PUBLISH, shop).why());
 
     assertFalse(get(roles.put(role("web", Verb.PUBLISH, "/namespaces/shop"), ANY, ACT)).created());

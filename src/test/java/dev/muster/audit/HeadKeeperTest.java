@@ -67,7 +67,7 @@ class HeadKeeperTest {
     try (Journal journal = open()) {
       record(journal, "start");
       assertEquals(
-          "the cluster remembers record 2, which is missing",
+          "Record 2 is missing, although the cluster checkpointed it.",
           journal.check(Head.of(ledger.local(), "n1")).fault());
       keep(journal);
       String told = lines(journal).get(1);

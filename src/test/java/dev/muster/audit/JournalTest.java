@@ -160,11 +160,11 @@ class JournalTest {
       assertTrue(JournalFile.list(directory).size() <= 4, directory.toString());
       assertEquals("", journal.check(journal.head()).fault());
       assertEquals(
-          "the cluster remembers record 1, which is missing",
+          "Record 1 is missing, although the cluster checkpointed it.",
           journal.check(new Head(1, "not forgotten by the journal itself")).fault());
       Files.delete(JournalFile.list(directory).get(0).path());
       long first = JournalFile.list(directory).get(0).first();
-      assertEquals("the records before " + first + " are missing", journal.check(null).fault());
+      assertEquals("The records before " + first + " are missing.", journal.check(null).fault());
     }
   }
 
@@ -340,13 +340,13 @@ class JournalTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "changed   | record 4 is not what it was when record 5 was written",
-        "removed   | record 3 is followed by record 5",
-        "renamed   | record 4 is not what it was when record 5 was written",
-        "reordered | record 3 is followed by record 5",
-        "garbled   | what follows record 3 is no record",
-        "cut       | the cluster remembers record 6, which is missing",
-        "forged    | record 6 is not the one that the cluster remembers",
+        "changed   | Record 4 was modified after record 5 was written.",
+        "removed   | Record 3 is followed by record 5.",
+        "renamed   | Record 4 was modified after record 5 was written.",
+        "reordered | Record 3 is followed by record 5.",
+        "garbled   | The line after record 3 is not a valid record.",
+        "cut       | Record 6 is missing, although the cluster checkpointed it.",
+        "forged    | Record 6 differs from the one that the cluster checkpointed.",
         "untouched | ",
       })
   void whatWasDoneToItShows(String how, @Nullable String fault) throws Exception {
@@ -391,10 +391,10 @@ class JournalTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "changed   | record 3 is not the one that the node has written",
-        "cut       | the node has written record 3, which is missing",
-        "deleted   | the node has written record 3, which is missing",
-        "added     | the node has not written record 4",
+        "changed   | Record 3 differs from the one that the node wrote.",
+        "cut       | Record 3 is missing, although the node wrote it.",
+        "deleted   | Record 3 is missing, although the node wrote it.",
+        "added     | Record 4 was not written by this node.",
         "untouched | ",
       })
   void whatIsDoneToTheNewestRecordShowsWhileTheNodeRuns(String how, @Nullable String fault)

@@ -66,7 +66,7 @@ class ClusterMembersTest {
           a | a@h:1,b@h:65536     | 1 to 65535
           a | a@h:1,b@h:1         | same host and port
           a | a@h:1,a@h:2,b@h:3   | distinct
-          d | a@h:1,b@h:2         | does not name this node, 'd'
+          d | a@h:1,b@h:2         | must include this node, 'd'
           a b |                   | A-Z a-z 0-9
           a | a@h:1,b@h:2,c@h:3,d@h:4,e@h:5,f@h:6,g@h:7,i@h:8 | 1 to 7
           """)
@@ -100,7 +100,7 @@ class ClusterMembersTest {
           Settings.of(all.replaceFirst(" " + Pattern.quote(tls + missing) + "=.", "")).muster();
       IllegalArgumentException refused =
           assertThrows(IllegalArgumentException.class, () -> ClusterMembers.raftConfig(partial));
-      assertTrue(refused.getMessage().endsWith("no " + tls + missing), refused.getMessage());
+      assertTrue(refused.getMessage().endsWith("Missing: " + tls + missing), refused.getMessage());
     }
     MusterConfig nothingButAName = Settings.of(members + tls + "name=members").muster();
     assertThrows(IllegalArgumentException.class, () -> ClusterMembers.raftConfig(nothingButAName));

@@ -25,10 +25,11 @@ class SecretsProducerTest {
   @ParameterizedTest
   @CsvSource({
     "muster.secrets.keys=a:x muster.secrets.key-file=/x, both set",
-    "muster.secrets.key-file=/no/such/file, muster.secrets.key-file: the keys cannot be read",
-    "muster.secrets.keys=a:command, set muster.secrets.key-command",
-    "muster.secrets.key-command=/bin/sh, set muster.secrets.keys",
-    "muster.secrets.key-command=/no/such/program, muster.secrets.key-command: there is no program",
+    "muster.secrets.key-file=/no/such/file, muster.secrets.key-file: The keys cannot be read",
+    "muster.secrets.keys=a:command, muster.secrets.key-command is not set",
+    "muster.secrets.key-command=/bin/sh, Set muster.secrets.keys",
+    "muster.secrets.key-command=/no/such/program, muster.secrets.key-command: The program"
+        + " /no/such/program does not exist",
   })
   void aNodeDoesNotStartWithSettingsThatAreWrong(String settings, String what) {
     CannotStartException told = assertThrows(CannotStartException.class, () -> keys(settings));

@@ -102,7 +102,7 @@ class AuditIT {
       long newest = records.path(0).path("number").asLong();
       Path file = journal(cluster.nodes().get(0));
       flipByte(file, newest); // nothing follows it that has its hash
-      assertEquals("record " + newest + " is not the one that the node has written", fault(node));
+      assertEquals("Record " + newest + " differs from the one that the node wrote.", fault(node));
       flipByte(file, newest);
       assertEquals("", fault(node));
 
@@ -110,7 +110,7 @@ class AuditIT {
       flipByte(file, changed);
       String next = Long.toString(changed + 1);
       assertEquals(
-          "record " + changed + " is not what it was when record " + next + " was written",
+          "Record " + changed + " was modified after record " + next + " was written.",
           fault(node));
       String told = export(node);
       assertTrue(told.contains("n1 is broken between " + changed + " and " + next), told);

@@ -98,7 +98,9 @@ class SecureClusterIT {
       Await.until(
           RENEWED_WITHIN,
           () -> node.name() + " has taken its certificate for the " + time + ". time",
-          () -> node.output().split("TLS between members from now on as", -1).length == time + 1);
+          () ->
+              node.output().split("Cluster TLS switched to the certificate", -1).length
+                  == time + 1);
     }
   }
 
@@ -116,7 +118,7 @@ class SecureClusterIT {
             MusterProcess.READY_WITHIN,
             () -> pod.name() + " is ready; it says\n" + pod.output(),
             () -> isReady(pod));
-        assertTrue(pod.output().contains("TLS between members as"), pod::output);
+        assertTrue(pod.output().contains("Cluster TLS uses the certificate"), pod::output);
       }
     }
   }
@@ -156,7 +158,7 @@ class SecureClusterIT {
         assertEquals(List.of(), writes.refused());
       }
       assertTrue(
-          cluster.nodes().stream().anyMatch(node -> node.output().contains("No TLS with /")),
+          cluster.nodes().stream().anyMatch(node -> node.output().contains("TLS handshake with /")),
           "somebody says so");
     }
   }

@@ -192,7 +192,7 @@ class SingleNodeIT {
     assertRefused("muster.request.timeout", second -> second.set("muster.request.timeout", "0s"));
     assertRefused("muster.request.timeout", second -> second.set("muster.request.timeout", "x"));
     assertRefused(
-        "does not name this node", second -> second.set("muster.cluster.members", "a@h:1"));
+        "must include this node", second -> second.set("muster.cluster.members", "a@h:1"));
     assertRefused("data directory", second -> second.set("muster.data.dir", "/proc/none"));
   }
 

@@ -161,7 +161,7 @@ class EntryCodecTest {
     out.varint(1);
     out.varint(9); // a command
     assertEquals(
-        "entry 4711 holds command number 9, written by Muster 0.3.0; this is Muster "
+        "entry 4711 contains command number 9, written by Muster 0.3.0; this is Muster "
             + Version.CURRENT
             + ": upgrade this node",
         messageOf(4711, out.toByteArray()));
@@ -174,7 +174,7 @@ class EntryCodecTest {
     out.text("1.0.0");
     out.raw(new byte[] {1, 2, 3}, 3);
     assertEquals(
-        "entry 12 holds format number 2, written by Muster 1.0.0; this is Muster "
+        "entry 12 contains format number 2, written by Muster 1.0.0; this is Muster "
             + Version.CURRENT
             + ": upgrade this node",
         messageOf(12, out.toByteArray()));
@@ -185,7 +185,7 @@ class EntryCodecTest {
     Output out = head();
     out.varint(1);
     out.varint(9);
-    assertTrue(messageOf(1, out.toByteArray()).endsWith("it is damaged"));
+    assertTrue(messageOf(1, out.toByteArray()).endsWith("the data is damaged"));
   }
 
   /** All of an entry but its commands. */

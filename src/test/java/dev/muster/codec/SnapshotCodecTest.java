@@ -121,8 +121,7 @@ class SnapshotCodecTest {
     for (List<byte[]> wrong : List.of(lost, moved)) {
       UnreadableException refused =
           assertThrows(UnreadableException.class, () -> read(join(bytes, wrong)));
-      assertEquals(
-          "the snapshot is damaged in block 4: its checksum is wrong", refused.getMessage());
+      assertEquals("the snapshot is damaged in block 4: checksum mismatch", refused.getMessage());
     }
     assertArrayEquals(bytes, join(bytes, blocks));
   }
@@ -158,7 +157,7 @@ class SnapshotCodecTest {
     UnreadableException refused =
         assertThrows(UnreadableException.class, () -> read(out.toByteArray()));
     assertEquals(
-        "the snapshot holds format number 3, written by Muster 2.0.0; this is Muster "
+        "the snapshot contains format number 3, written by Muster 2.0.0; this is Muster "
             + Version.CURRENT
             + ": upgrade this node",
         refused.getMessage());

@@ -90,16 +90,16 @@ class LimitsTest {
   @Test
   void messagesSayWhatWouldBeRight() {
     assertEquals(
-        "node.data is 7 bytes; allowed is at most 5",
+        "node.data is 7 bytes, but must be at most 5.",
         new LimitExceededException("node.data", 7, 0, 5, "bytes").getMessage());
     assertEquals(
-        "session.ttl is 7 ms; allowed is 1 to 5",
+        "session.ttl is 7 ms, but must be 1 to 5.",
         new LimitExceededException("session.ttl", 7, 1, 5, "ms").getMessage());
     assertEquals(
-        "session.id is 0; allowed is 1 to 5",
+        "session.id is 0, but must be 1 to 5.",
         new LimitExceededException("session.id", 0, 1, 5, "").getMessage());
     assertEquals(
-        "lock.delay is -1 s; allowed is 0 to 5",
+        "lock.delay is -1 s, but must be 0 to 5.",
         new LimitExceededException("lock.delay", -1, 0, 5, "s").getMessage());
   }
 

@@ -480,7 +480,7 @@ class ProbeTest {
     }
   }
 
-  /** How many of twenty have begun and took too long. */
+  /** How many of twenty have begun and timed out. */
   private static long lookedUpForTooLong(NameResolver hanging, int timeoutMillis) throws Exception {
     try (VertxProber prober = new VertxProber(AddressPolicy.of(List.of("127.0.0.1/32")), hanging)) {
       CheckSpec spec = new CheckSpec.Tcp(terms(timeoutMillis));
@@ -491,7 +491,7 @@ class ProbeTest {
       long tooLong = 0;
       for (CompletableFuture<ProbeResult> probe : probes) {
         ProbeResult.NotAsked notAsked = assertInstanceOf(ProbeResult.NotAsked.class, get(probe));
-        tooLong += notAsked.reason().contains("took too long") ? 1 : 0;
+        tooLong += notAsked.reason().contains("timed out") ? 1 : 0;
       }
       return tooLong;
     }

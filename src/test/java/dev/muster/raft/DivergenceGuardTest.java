@@ -218,7 +218,10 @@ class DivergenceGuardTest {
       guards.values().forEach(each -> each.look(nowNanos));
     }
     List<String> ended =
-        halts.stream().map(halt -> halt.replaceFirst(" at or before.*", "")).sorted().toList();
+        halts.stream()
+            .map(halt -> halt.replaceFirst(" State diverged at or before.*", ""))
+            .sorted()
+            .toList();
     if (different == 1) {
       assertEquals(List.of("n1 DIVERGED"), ended.stream().distinct().toList());
     } else {

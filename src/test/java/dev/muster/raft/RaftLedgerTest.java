@@ -119,7 +119,7 @@ class RaftLedgerTest {
             own,
             RaftConfig.SNAPSHOT_LOG_BYTES);
     IllegalStateException refused = assertThrows(IllegalStateException.class, () -> start(others));
-    assertTrue(refused.getMessage().contains("belong to a cluster of n1"), refused.getMessage());
+    assertTrue(refused.getMessage().contains("belongs to a cluster of n1"), refused.getMessage());
     assertEquals("value", value(get(start(RaftConfig.single("n1", own)).fresh()), "/k"));
   }
 

@@ -33,7 +33,7 @@ class StartAndStopTest {
   void aDamagedIncarnationSaysWhatToDo() throws IOException {
     Files.writeString(parent.resolve("incarnation"), "x1");
     IOException refused = assertThrows(IOException.class, () -> Incarnation.next(parent, 1_000));
-    assertTrue(refused.getMessage().contains("delete it"), refused.getMessage());
+    assertTrue(refused.getMessage().contains("Delete the file"), refused.getMessage());
   }
 
   @Test

@@ -171,8 +171,8 @@ public final class DataKeys {
     if (master == null) {
       throw new SecretException(
           Reason.NO_KEY,
-          "this node has no master key, and keeps no secrets without one: set"
-              + " muster.secrets.key-file, or muster.secrets.keys");
+          "This node has no master key, so it cannot store secrets. Set muster.secrets.key-file"
+              + " or muster.secrets.keys.");
     }
     byte[] key = Aes.newKey();
     Path path = of(namespace, number);

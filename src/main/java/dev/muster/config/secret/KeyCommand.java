@@ -69,14 +69,14 @@ public final class KeyCommand {
     Path file = Path.of(parts.get(0));
     if (!file.isAbsolute()) {
       throw new IllegalArgumentException(
-          "'" + file + "' is not the whole path of a program, such as /etc/muster/kms");
+          "'" + file + "' must be the absolute path of a program, for example /etc/muster/kms.");
     }
     if (!Files.isRegularFile(file)) {
-      throw new IllegalArgumentException("there is no program " + file);
+      throw new IllegalArgumentException("The program " + file + " does not exist.");
     }
     if (!Files.isExecutable(file)) {
       throw new IllegalArgumentException(
-          "the user of this node may not execute " + file + ": see 'chmod +x'");
+          "The server's user cannot execute " + file + ". Check its permissions ('chmod +x').");
     }
     return new KeyCommand(parts, ANSWERS_WITHIN);
   }
@@ -94,7 +94,7 @@ public final class KeyCommand {
         String line = ask("wrap", id, Base64.getEncoder().encodeToString(clear));
         byte[] wrapped = line.getBytes(StandardCharsets.US_ASCII);
         if (!Arrays.equals(dataKey, unwrap(wrapped, context))) { // before anything is sealed by it
-          throw failure(id, "does not unwrap what it has wrapped");
+          throw failure(id, "did not return the original key after wrap and unwrap");
         }
         return wrapped;
       }
@@ -116,7 +116,7 @@ public final class KeyCommand {
     try {
       clear = Base64.getDecoder().decode(answer);
     } catch (IllegalArgumentException malformed) {
-      throw failure(id, "has not answered 'unwrap' by base64");
+      throw failure(id, "returned invalid base64 for 'unwrap'");
     }
     if (clear.length != Aes.KEY_BYTES + HASH_BYTES) {
       return null;
@@ -132,7 +132,7 @@ public final class KeyCommand {
       hash.update(dataKey);
       return hash.digest(context);
     } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java platform has SHA-256", impossible);
+      throw new IllegalStateException("SHA-256 is not available.", impossible);
     }
   }
 
@@ -172,7 +172,7 @@ public final class KeyCommand {
     long now = System.nanoTime();
     if (now - warnedNanos > WARNS_EVERY.toNanos()) {
       warnedNanos = now;
-      LOG.warnf("secrets: %s %s (master key '%s')", file, what, id);
+      LOG.warnf("Secrets: %s %s (master key '%s')", file, what, id);
     }
     return unusable(id);
   }
@@ -180,8 +180,8 @@ public final class KeyCommand {
   private static SecretException unusable(String id) {
     return new SecretException(
         Reason.NO_KEY,
-        "this node cannot use the master key '"
+        "This node cannot use the master key '"
             + id
-            + "' now: its muster.secrets.key-command failed, and its log says how");
+            + "' because muster.secrets.key-command failed. See the node's log for details.");
   }
 }

@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeyRing implements MasterKeys {
   /** What an id is. */
-  public static final String ID_RULE = "1 to 64 letters, digits, '.', '_' and '-' of ASCII";
+  public static final String ID_RULE = "1 to 64 ASCII letters, digits, '.', '_' or '-'";
 
   private static final Pattern ID = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
   /** How an operator gives a node its keys. */
-  private static final String HOW = "set muster.secrets.key-file, or muster.secrets.keys";
+  private static final String HOW = "Set muster.secrets.key-file or muster.secrets.keys";
 
   /** In the place of a key that a program has. */
   private static final String COMMAND = "command";
@@ -72,10 +72,11 @@ public final class KeyRing implements MasterKeys {
   private static KeyRing checked(KeyRing ring) {
     try {
       if (ring.read().isEmpty()) {
-        throw new IllegalArgumentException("there is no key: each is 'id:' and 32 bytes in base64");
+        throw new IllegalArgumentException(
+            "No key was found. Each key must be 'id:' followed by 32 bytes in base64.");
       }
     } catch (UncheckedIOException unreadable) {
-      throw new IllegalArgumentException("the keys cannot be read: " + unreadable.getCause());
+      throw new IllegalArgumentException("The keys cannot be read: " + unreadable.getCause());
     }
     return ring;
   }
@@ -93,10 +94,14 @@ public final class KeyRing implements MasterKeys {
       String id = entry.substring(0, Math.max(0, colon));
       if (!ID.matcher(id).matches()) {
         throw new IllegalArgumentException(
-            "key " + number + " is not 'id:' and 32 bytes in base64; an id is " + ID_RULE);
+            "Key "
+                + number
+                + " must be 'id:' followed by 32 bytes in base64. The id must be "
+                + ID_RULE
+                + ".");
       }
       if (keys.put(id, key(id, entry.substring(colon + 1).strip())) != null) {
-        throw new IllegalArgumentException("two keys have the id '" + id + "'");
+        throw new IllegalArgumentException("Two keys have the id '" + id + "'.");
       }
     }
     return keys;
@@ -106,7 +111,7 @@ public final class KeyRing implements MasterKeys {
     if (said.equals(COMMAND)) {
       if (command == null) {
         throw new IllegalArgumentException(
-            "a command has the key '" + id + "': set muster.secrets.key-command, too");
+            "Key '" + id + "' is managed by a command, but muster.secrets.key-command is not set.");
       }
       return command.key(id);
     }
@@ -114,11 +119,11 @@ public final class KeyRing implements MasterKeys {
     try {
       key = Base64.getDecoder().decode(said);
     } catch (IllegalArgumentException malformed) {
-      throw new IllegalArgumentException("the key '" + id + "' is not base64"); // not what it is
+      throw new IllegalArgumentException("Key '" + id + "' is not valid base64."); // not what it is
     }
     if (key.length != Aes.KEY_BYTES) {
       throw new IllegalArgumentException(
-          "the key '%s' has %d bytes; 32 are needed".formatted(id, key.length));
+          "Key '%s' has %d bytes, but must have 32.".formatted(id, key.length));
     }
     return new MasterKey() {
       @Override
@@ -139,7 +144,7 @@ public final class KeyRing implements MasterKeys {
       return read();
     } catch (IllegalArgumentException | UncheckedIOException unreadable) {
       throw new SecretException(
-          Reason.NO_KEY, "the master keys of this node cannot be read: " + unreadable.getMessage());
+          Reason.NO_KEY, "This node cannot read its master keys: " + unreadable.getMessage());
     }
   }
 
@@ -147,7 +152,7 @@ public final class KeyRing implements MasterKeys {
     MasterKey key = keys().get(id);
     if (key == null) {
       throw new SecretException(
-          Reason.NO_KEY, "this node does not have the master key '" + id + "': " + HOW);
+          Reason.NO_KEY, "This node does not have the master key '" + id + "'. " + HOW + ".");
     }
     return key;
   }
@@ -181,11 +186,11 @@ public final class KeyRing implements MasterKeys {
     if (dataKey == null) {
       throw new SecretException(
           Reason.NO_KEY,
-          "the master key '"
+          "This node's master key '"
               + id
-              + "' of this node is not the one that data keys were wrapped by: "
+              + "' is not the key that wrapped the data keys. "
               + HOW
-              + " to what the other nodes have");
+              + " to match the other nodes.");
     }
     return dataKey;
   }

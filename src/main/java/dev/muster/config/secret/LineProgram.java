@@ -64,7 +64,7 @@ final class LineProgram {
       return answer(process);
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("this node stops");
+      throw new InterruptedIOException("this node is shutting down");
     } finally {
       kill(process);
     }
@@ -89,11 +89,11 @@ final class LineProgram {
       read(process.getInputStream(), answer, LINE_BYTES_MAX + 1);
       read(process.getErrorStream(), complaint, COMPLAINT_BYTES_MAX);
       if (!ended && System.nanoTime() - begun > limit.toNanos()) {
-        throw new TimeoutException("it has not ended within " + limit.toMillis() + " ms");
+        throw new TimeoutException("the program timed out after " + limit.toMillis() + " ms");
       }
     } while (!ended && answer.size() <= LINE_BYTES_MAX);
     if (answer.size() > LINE_BYTES_MAX) {
-      throw new IOException("it has written more than " + LINE_BYTES_MAX + " bytes");
+      throw new IOException("the output exceeds " + LINE_BYTES_MAX + " bytes");
     }
     if (process.exitValue() != 0) {
       String why = complaint.toString(StandardCharsets.UTF_8).strip().replaceAll("\\s+", " ");
@@ -101,7 +101,7 @@ final class LineProgram {
     }
     String line = answer.toString(StandardCharsets.UTF_8).strip();
     if (!isLine(line)) {
-      throw new IOException("it has not written one line of ASCII");
+      throw new IOException("the output is not a single line of ASCII");
     }
     return line;
   }

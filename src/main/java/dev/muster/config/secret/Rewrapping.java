@@ -92,12 +92,16 @@ public final class Rewrapping implements Duty {
       String master = masters.current();
       if (master == null) {
         tell(
-            "there are secrets, but this node has no master key: it can neither read nor keep any");
+            "this node has no master key, so it cannot read the existing secrets or store new"
+                + " ones");
         return;
       }
       List<Map.Entry<Path, Node>> left = wrappedByOthers(all, master);
       if (left.isEmpty()) {
-        tell("all data keys are wrapped by the master key '" + master + "': no other is needed");
+        tell(
+            "all data keys are wrapped by the master key '"
+                + master
+                + "'; no other master key is needed");
         return;
       }
       Collections.shuffle(left); // those that fail do not keep the others from their turn
@@ -116,12 +120,12 @@ public final class Rewrapping implements Duty {
       }
       CompletableFuture.allOf(underWay.toArray(CompletableFuture[]::new)).join();
       if (underWay.isEmpty()) {
-        tell("data keys cannot be wrapped anew: " + String.join("; ", lacking));
+        tell("cannot rewrap data keys: " + String.join(" ", lacking));
       } else {
         told = null; // another node may make one by the former key still: it is told again
       }
     } catch (RuntimeException failed) { // such as of a service that keeps the master key
-      LOG.errorf(failed, "secrets: data keys could not be wrapped anew; it is tried again");
+      LOG.errorf(failed, "Secrets: failed to rewrap data keys; retrying");
     }
   }
 
@@ -148,7 +152,7 @@ public final class Rewrapping implements Duty {
   private void tell(String what) {
     if (!what.equals(told)) {
       told = what;
-      LOG.infof("secrets: %s", what);
+      LOG.infof("Secrets: %s", what);
     }
   }
 }

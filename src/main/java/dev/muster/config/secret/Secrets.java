@@ -108,8 +108,8 @@ public final class Secrets {
   private static SecretException damaged(String item) {
     return new SecretException(
         Reason.DAMAGED,
-        "what is kept of '"
+        "Secret '"
             + item
-            + "' is not what was sealed for it: publish it again, or an older release");
+            + "' failed its integrity check. Publish it again or roll back to an earlier release.");
   }
 }

@@ -134,13 +134,13 @@ public final class Counters {
     }
     return CoordinationException.of(
         Reason.COUNTER_OVERFLOW,
-        "counter '"
+        "Counter '"
             + place.name()
             + "' is "
             + refused.actual()
-            + "; adding "
+            + ". Adding "
             + delta
-            + " would leave the 64 bits that it has",
+            + " would overflow a 64-bit integer.",
         Map.of("value", refused.actual(), "add", delta));
   }
 
@@ -183,7 +183,8 @@ public final class Counters {
 
   /** What the transaction found or made by that change. */
   private static long sum(Reply.Done done, int change) {
-    return Objects.requireNonNull(done.outcomes().get(change).sum(), "an addition has a sum");
+    return Objects.requireNonNull(
+        done.outcomes().get(change).sum(), "The addition returned no sum.");
   }
 
   /** The counter that the last change of a transaction left. */
@@ -229,7 +230,8 @@ public final class Counters {
   private static void demand(Place place, Counter counter, Precondition precondition) {
     long actual = counter.modifiedRevision();
     if (precondition instanceof Precondition.Absent && counter.isSet()) {
-      throw refused(Reason.ALREADY_EXISTS, "counter '" + place.name() + "' is set", actual);
+      throw refused(
+          Reason.ALREADY_EXISTS, "Counter '" + place.name() + "' already exists.", actual);
     }
     boolean differs =
         precondition instanceof Precondition.Modified modified
@@ -238,11 +240,11 @@ public final class Counters {
     if (differs) {
       throw refused(
           Reason.REVISION_CONFLICT,
-          "counter '"
+          "Counter '"
               + place.name()
               + (counter.isSet()
-                  ? "' was last changed by revision " + actual + ": read it again"
-                  : "' is not set"),
+                  ? "' was last modified by revision " + actual + ". Read it again and retry."
+                  : "' does not exist."),
           actual);
     }
   }

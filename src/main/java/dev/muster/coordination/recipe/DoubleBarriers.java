@@ -82,10 +82,11 @@ public final class DoubleBarriers {
     if (needed < 1 || needed > CoordinationLimits.BARRIER_MEMBERS_MAX) {
       throw CoordinationException.of(
           Reason.INVALID_MEMBERS,
-          "a double barrier has 1 to "
+          "A double barrier must have 1 to "
               + CoordinationLimits.BARRIER_MEMBERS_MAX
               + " members, not "
-              + needed,
+              + needed
+              + ".",
           Map.of("value", needed, "max", CoordinationLimits.BARRIER_MEMBERS_MAX));
     }
     return steps.run(place.path(), state -> enter(state, place, session, (int) needed));
@@ -97,12 +98,13 @@ public final class DoubleBarriers {
     if (barrier.needed() > 0 && barrier.needed() != needed) {
       throw CoordinationException.of(
           Reason.MEMBERS_DIFFER,
-          "those who are in double barrier '"
+          "Double barrier '"
               + place.name()
-              + "' say that it has "
+              + "' is already in use with "
               + barrier.needed()
               + " members, not "
-              + needed,
+              + needed
+              + ".",
           Map.of("needed", barrier.needed()));
     }
     if (barrier.isInside(session) || barrier.isWaiting(session)) {
@@ -112,7 +114,7 @@ public final class DoubleBarriers {
     }
     Recipes.demandRoom(
         Reason.TOO_MANY_MEMBERS,
-        "double barrier '" + place.name() + "'",
+        "Double barrier '" + place.name() + "'",
         barrier.members(),
         CoordinationLimits.BARRIER_MEMBERS_MAX);
     boolean completes = !barrier.isOpen() && barrier.waiting().size() + 1 == needed;
@@ -192,11 +194,11 @@ public final class DoubleBarriers {
     }
     throw CoordinationException.of(
         Reason.NOT_HELD,
-        "session "
+        "Session "
             + SessionId.format(session)
             + " is not in double barrier '"
             + place.name()
-            + "'; it may have left");
+            + "'. It may have already left.");
   }
 
   // ---- leaving

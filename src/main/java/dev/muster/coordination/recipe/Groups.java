@@ -109,7 +109,7 @@ public final class Groups {
   /** How a member that is not there is told. */
   public static CoordinationException unknown(Place place, String id) {
     return CoordinationException.of(
-        Reason.UNKNOWN_MEMBER, "group '" + place.name() + "' has no member '" + id + "' now");
+        Reason.UNKNOWN_MEMBER, "Group '" + place.name() + "' has no member '" + id + "'.");
   }
 
   /**
@@ -151,7 +151,7 @@ public final class Groups {
     Node group = place.find(state);
     Recipes.demandRoom(
         Reason.TOO_MANY_MEMBERS,
-        "group '" + place.name() + "'",
+        "Group '" + place.name() + "'",
         group == null ? 0 : group.children().size(),
         CoordinationLimits.GROUP_MEMBERS_MAX);
   }
@@ -160,13 +160,13 @@ public final class Groups {
     if (member.session() != session) {
       throw CoordinationException.of(
           Reason.MEMBER_TAKEN,
-          "session "
-              + SessionId.format(member.session())
-              + " is member '"
+          "Member '"
               + member.id()
               + "' of group '"
               + place.name()
-              + "', as long as it lives",
+              + "' belongs to session "
+              + SessionId.format(member.session())
+              + ", which is still active.",
           Map.of("session", SessionId.format(member.session())));
     }
   }

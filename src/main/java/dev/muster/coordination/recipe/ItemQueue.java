@@ -131,7 +131,7 @@ public final class ItemQueue {
   Item item(String key) {
     Node node = items.get(ITEM + key);
     if (node == null) {
-      throw new IllegalStateException("item " + key + " is held, and not there");
+      throw new IllegalStateException("Claimed queue item " + key + " does not exist.");
     }
     return Item.of(ITEM + key, node);
   }

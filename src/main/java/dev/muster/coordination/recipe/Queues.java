@@ -71,7 +71,7 @@ public final class Queues {
           ItemQueue queue = ItemQueue.of(state, place);
           Recipes.demandRoom(
               Reason.QUEUE_FULL,
-              "queue '" + place.name() + "'",
+              "Queue '" + place.name() + "'",
               queue.length(),
               CoordinationLimits.QUEUE_ITEMS_MAX);
           Change create =
@@ -104,7 +104,7 @@ public final class Queues {
           if (item == null) {
             throw CoordinationException.of(
                 Reason.QUEUE_EMPTY,
-                "queue '" + place.name() + "' has no item that nobody holds",
+                "Queue '" + place.name() + "' has no unclaimed items.",
                 Map.of("length", queue.length()));
           }
           Change create =
@@ -170,15 +170,15 @@ public final class Queues {
     }
     return CoordinationException.of(
         Reason.STALE_TOKEN,
-        "token "
+        "Token "
             + token
             + " of queue '"
             + place.name()
             + "' is stale: session "
             + SessionId.format(session)
             + (actual > 0
-                ? " holds an item under token " + actual + " now"
-                : " holds no item of it; it was acknowledged, or put back, before"),
+                ? " now holds an item with token " + actual + "."
+                : " holds no item. The item was already acknowledged or requeued."),
         members);
   }
 }

@@ -36,7 +36,7 @@ final class Recipes {
   static Stat lastStat(Reply.Done done) {
     Stat stat = done.outcomes().get(done.outcomes().size() - 1).stat();
     if (stat == null) {
-      throw new IllegalStateException("the last change left no node: " + done);
+      throw new IllegalStateException("The last change returned no node: " + done);
     }
     return stat;
   }
@@ -51,7 +51,7 @@ final class Recipes {
     if (actual >= max) {
       throw CoordinationException.of(
           reason,
-          what + " has " + actual + ", as many as it may",
+          what + " is full: it has " + actual + " entries.",
           Map.of("actual", actual, "max", max));
     }
   }

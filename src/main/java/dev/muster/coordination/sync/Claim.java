@@ -33,7 +33,7 @@ public record Claim(int permits, String note, Bytes data, long request) {
     if (permits < 1) {
       throw CoordinationException.of(
           CoordinationException.Reason.INVALID_PERMITS,
-          "a claim is for at least one permit, not for " + permits);
+          "A claim must request at least one permit, not " + permits + ".");
     }
     String text = note;
     PlainText.firstFault(note)
@@ -41,7 +41,7 @@ public record Claim(int permits, String note, Bytes data, long request) {
             fault -> {
               throw CoordinationException.of(
                   CoordinationException.Reason.INVALID_TEXT,
-                  "note: " + PlainText.describe(text, fault));
+                  "Invalid note: " + PlainText.describe(text, fault) + ".");
             });
     Limits.atMost(
         "claim.note", Bytes.utf8(note).length(), CoordinationLimits.NOTE_BYTES_MAX, "bytes");

@@ -294,7 +294,9 @@ public final class Claims {
   private record Withdrawn(@Nullable Standing granted, @Nullable CoordinationException refusal) {
     Standing standing() {
       if (granted == null) {
-        throw refusal == null ? new IllegalStateException("neither granted nor refused") : refusal;
+        throw refusal == null
+            ? new IllegalStateException("The claim was neither granted nor rejected.")
+            : refusal;
       }
       return granted;
     }
@@ -398,7 +400,7 @@ public final class Claims {
             throw CoordinationException.of(
                 Reason.IN_USE,
                 Refusals.inTheWay(state, sync, sync.waitersCount())
-                    + "; it can be deleted once nobody holds it or waits for it",
+                    + " It can be deleted only when it has no holders or waiters.",
                 Refusals.members(state, List.of(key), plan));
           }
           plan.add(new Change.DeleteSubtree(key.path()));
@@ -451,7 +453,7 @@ public final class Claims {
             .whenComplete(
                 (granted, failure) -> {
                   if (failure != null) { // the leader looks after it
-                    LOG.debugf(failure, "%s: granted nothing further", key);
+                    LOG.debugf(failure, "Failed to grant %s to the next waiters", key);
                   }
                 });
   }

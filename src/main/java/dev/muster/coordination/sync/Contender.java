@@ -56,7 +56,7 @@ public record Contender(
   static long session(String child) {
     OptionalLong session = SessionId.parse(child.substring(child.indexOf('-') + 1));
     if (session.isEmpty()) {
-      throw new IllegalStateException("no session has the id that '" + child + "' ends with");
+      throw new IllegalStateException("Node name '" + child + "' does not end with a session id.");
     }
     return session.getAsLong();
   }

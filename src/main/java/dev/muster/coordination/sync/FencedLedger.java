@@ -62,7 +62,8 @@ public final class FencedLedger implements Ledger {
       guards.addAll(close.guards());
       return new Command.CloseSessions(guards, close.ids());
     }
-    throw new IllegalArgumentException("no fence can guard " + command.getClass().getSimpleName());
+    throw new IllegalArgumentException(
+        "Fencing is not supported for " + command.getClass().getSimpleName());
   }
 
   /** The reply as if there were no fences; if it was one of them that refused, that is told. */

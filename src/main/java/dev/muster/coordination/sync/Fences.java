@@ -46,12 +46,12 @@ final class Fences {
     }
     return CoordinationException.of(
         Reason.STALE_TOKEN,
-        "token "
+        "Token "
             + token
             + " of "
             + key
-            + " is stale: whoever got it does not hold it any more; acquire it again, and look at"
-            + " what was done meanwhile",
+            + " is stale because its owner is no longer a holder. Acquire a new token and check"
+            + " for changes made in the meantime.",
         members);
   }
 }

@@ -35,17 +35,18 @@ final class Refusals {
     if (!sync.isDefined()) {
       throw CoordinationException.of(
           Reason.UNKNOWN_SEMAPHORE,
-          sync.key() + " does not exist: set first how many permits it has");
+          "The " + sync.key() + " does not exist. Create it by setting its number of permits.");
     }
     if (claim.permits() > sync.capacity()) {
       throw CoordinationException.of(
           Reason.INVALID_PERMITS,
-          sync.key()
-              + " has "
+          "The "
+              + sync.key()
+              + " has only "
               + sync.capacity()
-              + " permits in all; "
+              + " permits, so "
               + claim.permits()
-              + " can never be had",
+              + " cannot be acquired.",
           Map.of("max", sync.capacity()));
     }
   }
@@ -67,7 +68,7 @@ final class Refusals {
     Map<String, Integer> wants = new TreeMap<>();
     claims.forEach((each, claim) -> wants.put(each.name(), claim.permits()));
     if (!has.equals(wants)) {
-      throw differs(key, "waits for", has, wants);
+      throw differs(key, "is waiting for", has, wants);
     }
   }
 
@@ -75,13 +76,13 @@ final class Refusals {
       SyncKey key, String does, Map<String, Integer> has, Map<String, Integer> wants) {
     return CoordinationException.of(
         Reason.CLAIM_DIFFERS,
-        "the session "
+        "The session "
             + does
             + " "
             + describe(key, has)
-            + ", and asks for "
+            + ", but now requests "
             + describe(key, wants)
-            + " now; others may wait behind it: release first");
+            + ". Release the existing claim first.");
   }
 
   /** Such as {@code lock 'a' to read, lock 'b' to write}, or {@code 2 of semaphore 'pool'}. */
@@ -91,8 +92,8 @@ final class Refusals {
         (name, count) -> {
           SyncKey each = key.sibling(name);
           boolean isLock = key.kind() == Kind.LOCK;
-          String mode = count == Claim.ALL ? " to write" : " to read";
-          all.add(isLock ? each + mode : count + " of " + each);
+          String mode = count == Claim.ALL ? " in write mode" : " in read mode";
+          all.add(isLock ? each + mode : count + " permit(s) of " + each);
         });
     return String.join(", ", all);
   }
@@ -106,12 +107,12 @@ final class Refusals {
                   Synchronizer sync = plan.see(key);
                   boolean holds = sync.holder(session) != null;
                   boolean waits = sync.waiter(session) != null;
-                  return (holds ? "holds " : waits ? "waits for " : "has nothing of ") + key;
+                  return (holds ? "holds " : waits ? "is waiting for " : "has no claim on ") + key;
                 })
             .collect(Collectors.joining(", "));
     return CoordinationException.of(
         Reason.CLAIM_DIFFERS,
-        "the session " + each + ": release them, and acquire all of them together");
+        "The session " + each + ". Release the locks, then acquire them together.");
   }
 
   /** There is room for one more of those who hold, or of those who wait. */
@@ -119,7 +120,7 @@ final class Refusals {
     if (contenders >= CoordinationLimits.CONTENDERS_MAX) {
       throw CoordinationException.of(
           Reason.TOO_MANY_CONTENDERS,
-          key + " has " + contenders + " holders, or waiters, as many as it may",
+          "The " + key + " has reached its limit of " + contenders + " holders or waiters.",
           Map.of("actual", contenders, "max", CoordinationLimits.CONTENDERS_MAX));
     }
   }
@@ -137,17 +138,21 @@ final class Refusals {
   static CoordinationException notHeld(SyncKey key, long session) {
     return CoordinationException.of(
         Reason.NOT_HELD,
-        "session "
+        "Session "
             + SessionId.format(session)
-            + " neither holds "
+            + " is not holding or waiting for "
             + key
-            + " nor waits for it; it may have been released");
+            + ". The claim may have been released.");
   }
 
   static CoordinationException onlyWaits(SyncKey key, long session) {
     return CoordinationException.of(
         Reason.NOT_HELD,
-        "session " + SessionId.format(session) + " waits for " + key + " and does not hold it");
+        "Session "
+            + SessionId.format(session)
+            + " is waiting for "
+            + key
+            + " and does not hold it yet.");
   }
 
   static CoordinationException notAcquired(State state, Collection<SyncKey> keys, Plan plan) {
@@ -161,18 +166,20 @@ final class Refusals {
     }
     return CoordinationException.of(
         Reason.NOT_ACQUIRED,
-        details.isEmpty() ? "it was about to be granted: ask again" : String.join("; ", details),
+        details.isEmpty()
+            ? "The wait ended just before the claim could be granted. Try again."
+            : String.join(" ", details),
         members(state, keys, plan));
   }
 
   /** Such as {@code lock 'orders' is held by 'nightly run on host 7', and 2 wait for it}. */
   static String inTheWay(State state, Synchronizer sync, int waiters) {
     List<Contender> holders = sync.holders();
-    StringBuilder detail = new StringBuilder(sync.key().toString());
+    StringBuilder detail = new StringBuilder("The " + sync.key());
     if (!sync.embargoes().isEmpty()) {
-      detail.append(" is kept back for a while after the death of a holder");
+      detail.append(" is in its lock delay after a holder's session expired");
     } else if (holders.isEmpty()) { // who is next waits for others, too, or is granted it soon
-      detail.append(" is held by nobody");
+      detail.append(" has no holder");
     } else {
       detail.append(" is held by ");
       Session owner = state.sessions().get(holders.get(0).session());
@@ -184,10 +191,9 @@ final class Refusals {
           .append(holders.size() == 1 ? "" : " and " + (holders.size() - 1) + " more");
     }
     if (waiters > 0) {
-      detail.append(", and ").append(waiters).append(waiters == 1 ? " waits" : " wait");
-      detail.append(" for it");
+      detail.append(", with ").append(waiters).append(waiters == 1 ? " waiter" : " waiters");
     }
-    return detail.toString();
+    return detail.append('.').toString();
   }
 
   static Map<String, Object> members(State state, Collection<SyncKey> keys, Plan plan) {

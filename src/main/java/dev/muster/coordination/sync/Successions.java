@@ -174,7 +174,7 @@ public final class Successions implements Duty {
       look(state, key, tenureMillis);
     } catch (RuntimeException unexpected) {
       toLookAt.add(key);
-      LOG.errorf(unexpected, "%s: could not look after it; it is tried again", key);
+      LOG.errorf(unexpected, "Failed to process the waiters of %s; retrying", key);
     }
   }
 

@@ -29,7 +29,11 @@ public record SyncSettings(@Nullable Integer permits, long lockDelayMillis) {
     if (permits != null && (permits < 1 || permits > CoordinationLimits.PERMITS_MAX)) {
       throw CoordinationException.of(
           CoordinationException.Reason.INVALID_PERMITS,
-          "a semaphore has 1 to " + CoordinationLimits.PERMITS_MAX + " permits, not " + permits);
+          "A semaphore must have 1 to "
+              + CoordinationLimits.PERMITS_MAX
+              + " permits, not "
+              + permits
+              + ".");
     }
     Limits.between(
         "lock.delay", lockDelayMillis, 0, CoordinationLimits.LOCK_DELAY_MILLIS_MAX, "ms");

@@ -91,10 +91,12 @@ public class AccessResource {
 
   @GET
   @Path("/me")
-  @Operation(operationId = "whoAmI", summary = "Tells who asks, and whom this node lets in")
+  @Operation(
+      operationId = "whoAmI",
+      summary = "Returns the caller's identity and this node's authentication mode")
   @APIResponse(
       responseCode = "200",
-      description = "Who asks",
+      description = "The caller's identity",
       content = @Content(schema = @Schema(implementation = Caller.class)))
   public Uni<Answer> whoAmI(@Context RoutingContext context) {
     Query.of(context, Set.of());
@@ -118,7 +120,7 @@ public class AccessResource {
   @Path("/session")
   @Operation(
       operationId = "signIn",
-      summary = "Signs a browser in, by a token or as a user, with a cookie that no page can read")
+      summary = "Signs a browser in with a token or password and sets an HttpOnly cookie")
   @RequestBody(
       required = true,
       content =
@@ -141,8 +143,7 @@ public class AccessResource {
               }
               if (body.name == null || body.password == null) {
                 throw new Problem(
-                        Code.MISSING_FIELD,
-                        "the field 'token' is missing, or 'name' and 'password' of a user")
+                        Code.MISSING_FIELD, "Send either 'token', or 'name' and 'password'.")
                     .with("field", body.name == null ? TOKEN : "password");
               }
               if (signIns.knows(body.name)) { // else it may be a password in the wrong field
@@ -188,11 +189,9 @@ public class AccessResource {
 
   @GET
   @Path("/sign-on")
-  @Operation(
-      operationId = "signOn",
-      summary = "Sends a browser to the provider of single sign-on, which sends it back here")
-  @APIResponse(responseCode = "302", description = "To the provider")
-  @APIResponse(responseCode = "303", description = "The browser is signed on: to the dashboard")
+  @Operation(operationId = "signOn", summary = "Starts or completes single sign-on")
+  @APIResponse(responseCode = "302", description = "Redirects to the identity provider")
+  @APIResponse(responseCode = "303", description = "Sign-on succeeded. Redirects to the dashboard")
   public Uni<Answer> signOn(@Context RoutingContext context) {
     return signOn.signOn(context);
   }
@@ -202,7 +201,7 @@ public class AccessResource {
 
   @GET
   @Path("/can")
-  @Operation(operationId = "canI", summary = "Tells whether somebody may do something, and why")
+  @Operation(operationId = "canI", summary = "Checks a permission and explains the decision")
   @Parameter(
       name = VERB,
       in = ParameterIn.QUERY,
@@ -213,17 +212,18 @@ public class AccessResource {
       name = ON,
       in = ParameterIn.QUERY,
       required = true,
-      description = "An address, such as `/namespaces/shop/configs/web`",
+      description = "A resource address, for example `/namespaces/shop/configs/web`",
       schema = @Schema(type = SchemaType.STRING))
   @Parameter(
       name = TOKEN,
       in = ParameterIn.QUERY,
-      description = "The name of a token; without it and `user`, it is about whoever asks",
+      description =
+          "The name of the token to check. Without `token` or `user`, the caller is checked",
       schema = @Schema(type = SchemaType.STRING))
   @Parameter(
       name = USER,
       in = ParameterIn.QUERY,
-      description = "The name of a user",
+      description = "The name of the user to check",
       schema = @Schema(type = SchemaType.STRING))
   @APIResponse(
       responseCode = "200",
@@ -233,12 +233,12 @@ public class AccessResource {
     Query query = Query.of(context, Set.of(VERB, ON, TOKEN, USER, Query.CONSISTENCY));
     Verb verb =
         Verb.of(query.text(VERB, ""))
-            .orElseThrow(() -> Query.invalid(VERB, "is one of " + Verb.known()));
+            .orElseThrow(() -> Query.invalid(VERB, "must be one of " + Verb.known()));
     Address on = Address.parse(query.text(ON, ""));
     String token = query.text(TOKEN);
     String user = query.text(USER);
     if (token != null && user != null) {
-      throw Query.invalid(USER, "and 'token' do not go together: ask for one of them");
+      throw Query.invalid(USER, "cannot be combined with 'token'");
     }
     return reads
         .state(context, query)

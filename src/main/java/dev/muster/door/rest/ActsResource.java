@@ -63,13 +63,15 @@ public class ActsResource {
   @GET
   @Operation(
       operationId = "listActs",
-      summary = "Lists what was done by force and who was given access, the newest first",
-      description = "All nodes have these acts, each in the revision that it made.")
+      summary = "Lists forced operations and access changes, newest first",
+      description =
+          "These audit events are replicated to all nodes, in the same revision as the change"
+              + " they record.")
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @APIResponse(
       responseCode = "200",
-      description = "A page",
+      description = "A page of audit events",
       content = @Content(schema = @Schema(implementation = ActPage.class)))
   public Uni<Answer> list(@Context RoutingContext context) {
     Query query = Query.of(context, Set.of(Query.CONSISTENCY, Query.LIMIT, Query.CURSOR));

@@ -84,10 +84,14 @@ public class Admission {
       if (AllowedMethods.at(String.valueOf(request.path())).isEmpty()) {
         return; // it leads nowhere, and is told so
       }
-      throw new Problem(Code.NOT_ALLOWED, "no rule lets anybody do this");
+      throw new Problem(Code.NOT_ALLOWED, "Permission denied. No access rule covers this request.");
     }
     if (signedOn != null && who.roles().isEmpty() && !needs.isEmpty()) {
-      throw new Problem(Code.NOT_ALLOWED, "no role names you, who are " + signedOn.names());
+      throw new Problem(
+          Code.NOT_ALLOWED,
+          "Permission denied. No role is assigned to any of your identities: "
+              + signedOn.names()
+              + ".");
     }
     State state = ledger.local();
     for (AccessRules.Need need : needs) {
@@ -108,8 +112,8 @@ public class Admission {
     } else {
       throw unknown(
           Code.INVALID_TOKEN,
-          "the header Authorization is 'Bearer' and a token, with a space; with a name and a"
-              + " password, sign in at /api/v1/access/session, or have a token made for programs");
+          "The Authorization header must be `Bearer <token>`. To use a password, sign in at"
+              + " /api/v1/access/session. For programs, create a token.");
     }
     try {
       return identity(token);
@@ -121,14 +125,16 @@ public class Admission {
       // Who has just signed in at another node is not sent away.
       throw new Problem(
               Code.REVISION_NOT_REACHED,
-              "this node has not reached revision " + seen + ", and does not know you yet")
+              "This node cannot verify your credentials until it reaches revision "
+                  + seen
+                  + ". Try again.")
           .header("Retry-After", "1");
     }
   }
 
   private Identity identity(SingleSignOn.SignedOn signedOn) {
     if (signedOn.untilMillis() <= System.currentTimeMillis()) {
-      throw unknown(Code.INVALID_TOKEN, "the sign-on is over: sign on again");
+      throw unknown(Code.INVALID_TOKEN, "Your single sign-on session has expired. Sign in again.");
     }
     return new Identity(
         Identity.Kind.SINGLE_SIGN_ON,
@@ -142,11 +148,12 @@ public class Admission {
     if (roles.isEmpty()) {
       throw unknown(
           Code.TOKEN_NEEDED,
-          "this node lets in who shows a token: 'Authorization: Bearer ...'"
+          "Authentication required. Send `Authorization: Bearer <token>`."
               + (names.isEmpty()
                   ? ""
-                  : "; or a certificate that a role names, not one of "
-                      + names.stream().map(Holder::toString).collect(Collectors.joining(", "))));
+                  : " No role is assigned to the names in the client certificate: "
+                      + names.stream().map(Holder::toString).collect(Collectors.joining(", "))
+                      + "."));
     }
     return new Identity(Identity.Kind.CERTIFICATE, names.get(0).toString(), roles);
   }
@@ -186,11 +193,11 @@ public class Admission {
   private void demand(State state, Identity who, @Nullable Verb verb, Address on) {
     if (verb == null) {
       if (!authority.reaches(state, who, on)) {
-        throw refused("'" + who.name() + "' may do nothing on " + on, "anything", on);
+        throw refused("'" + who.name() + "' has no permissions on " + on + ".", "anything", on);
       }
     } else if (!authority.may(state, who, verb, on)) {
       String why = authority.explain(state, who, verb, on).why();
-      throw refused("'" + who.name() + "' may not: " + why, verb.text(), on);
+      throw refused("Permission denied for '" + who.name() + "'. " + why, verb.text(), on);
     }
   }
 

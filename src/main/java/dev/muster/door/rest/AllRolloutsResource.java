@@ -46,21 +46,21 @@ public class AllRolloutsResource {
   @GET
   @Operation(
       operationId = "listAllRollouts",
-      summary = "Lists the rollouts of all namespaces; long-polls",
+      summary = "Lists the rollouts of all namespaces (supports long polling)",
       description = NamespaceLists.PAGES)
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @Parameter(
       name = RolloutQuery.STATE,
       in = ParameterIn.QUERY,
-      description = "Only those that are `running`, `paused` or `halted`",
+      description = "Filters by state: `running`, `paused` or `halted`",
       schema =
           @Schema(
               type = SchemaType.STRING,
               enumeration = {"running", "paused", "halted"}))
   @APIResponse(
       responseCode = "200",
-      description = "A page",
+      description = "A page of rollouts",
       content = @Content(schema = @Schema(implementation = AllRolloutsPage.class)))
   public Uni<Answer> list(@Context RoutingContext context) {
     Query query = Query.of(context, PARAMETERS);

@@ -49,7 +49,7 @@ public class AllServicesResource {
       schema = @Schema(type = SchemaType.STRING, minLength = 1, maxLength = 256))
   @Operation(
       operationId = "listAllServices",
-      summary = "Lists the services of all namespaces; long-polls",
+      summary = "Lists the services of all namespaces (supports long polling)",
       description = ServiceLists.PAGES)
   public Uni<Answer> list(@Context RoutingContext context) {
     Query query = Query.of(context, ServiceLists.PARAMETERS);

@@ -70,7 +70,7 @@ public class AnswerWriter implements ServerMessageBodyWriter<Answer> {
       MediaType mediaType,
       MultivaluedMap<String, Object> httpHeaders,
       OutputStream entityStream) {
-    throw new UnsupportedOperationException("answers are written by writeResponse only");
+    throw new UnsupportedOperationException("Use writeResponse to write responses.");
   }
 
   /** Sends an answer to what is being thrown away: the connection is closed after it. */

@@ -43,7 +43,7 @@ final class AuditQuery {
         text = text.substring(1); // as roles have it
       }
       if (text.length() > AuditLimits.TEXT_CHARS_MAX) {
-        throw Query.invalid(name, "has at most " + AuditLimits.TEXT_CHARS_MAX + " characters");
+        throw Query.invalid(name, "must be at most " + AuditLimits.TEXT_CHARS_MAX + " characters");
       }
       if (!text.isEmpty()) {
         texts.put(name, text);
@@ -51,10 +51,10 @@ final class AuditQuery {
     }
     String outcome = texts.get(Filter.OUTCOME);
     if (outcome != null && Outcome.of(outcome).isEmpty()) {
-      throw Query.invalid(Filter.OUTCOME, "is done, refused, failed or unknown");
+      throw Query.invalid(Filter.OUTCOME, "must be done, refused, failed or unknown");
     }
     if (!KINDS.contains(texts.getOrDefault(Filter.KIND, KINDS.get(0)))) {
-      throw Query.invalid(Filter.KIND, "is one of " + KINDS);
+      throw Query.invalid(Filter.KIND, "must be one of " + KINDS);
     }
     return new Filter(millis(query, SINCE, 0), millis(query, UNTIL, Long.MAX_VALUE), texts);
   }

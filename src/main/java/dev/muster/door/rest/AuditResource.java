@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public class AuditResource {
   private static final String LINES = "application/x-ndjson";
   private static final String NODE = "node";
-  private static final String AS_LISTED = "As in `GET /audit`";
+  private static final String AS_LISTED = "See `GET /audit`";
   private static final Set<String> LIST_PARAMETERS =
       Query.names(AuditQuery.PARAMETERS, Set.of(Query.LIMIT, Query.CURSOR));
   private static final Set<String> EXPORT_PARAMETERS =
@@ -53,32 +53,35 @@ public class AuditResource {
   @Produces(MediaType.APPLICATION_JSON)
   @Operation(
       operationId = "listAudit",
-      summary = "Lists who did what, from where, and what came of it; the newest first",
+      summary = "Lists audit records, newest first",
       description =
-          "Each node looks through up to 32 MiB of its records for a page: follow `next`, also of a"
-              + " page that is empty.")
+          "Each node scans up to 32 MiB of records per page. Follow `next` even if a page is"
+              + " empty.")
   @Parameter(
       name = "who",
       in = ParameterIn.QUERY,
-      description = "The name of a token, user, certificate or sign-on")
+      description = "The name of a token, user, certificate or single sign-on identity")
   @Parameter(
       name = "kind",
       in = ParameterIn.QUERY,
-      description = "Which of them: a token and a user may have the same name",
+      description = "The kind of identity. A token and a user can have the same name",
       schema =
           @Schema(
               type = SchemaType.STRING,
               enumeration = {"token", "user", "certificate", "single-sign-on"}))
-  @Parameter(name = "author", in = ParameterIn.QUERY, description = "For whom, as the sender said")
-  @Parameter(name = "from", in = ParameterIn.QUERY, description = "An address")
+  @Parameter(
+      name = "author",
+      in = ParameterIn.QUERY,
+      description = "The author given by the caller")
+  @Parameter(name = "from", in = ParameterIn.QUERY, description = "The caller's address")
   @Parameter(
       name = "action",
       in = ParameterIn.QUERY,
-      description = "Such as `config.put`, or `config` for all that is done to items")
+      description = "An action such as `config.put`, or a category such as `config`")
   @Parameter(
       name = "subject",
       in = ParameterIn.QUERY,
-      description = "Such as `namespaces/shop`, with all below it")
+      description = "A resource such as `namespaces/shop`, including everything under it")
   @Parameter(
       name = "outcome",
       in = ParameterIn.QUERY,
@@ -89,8 +92,11 @@ public class AuditResource {
   @Parameter(
       name = AuditQuery.SINCE,
       in = ParameterIn.QUERY,
-      description = "A time, such as `2027-01-31T08:00:00Z`")
-  @Parameter(name = AuditQuery.UNTIL, in = ParameterIn.QUERY, description = "A time")
+      description = "The start of the time range, for example `2027-01-31T08:00:00Z`")
+  @Parameter(
+      name = AuditQuery.UNTIL,
+      in = ParameterIn.QUERY,
+      description = "The end of the time range")
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   public Uni<Answer> list(@Context RoutingContext context) {
@@ -158,13 +164,13 @@ public class AuditResource {
   @Produces(MediaType.APPLICATION_JSON)
   @Operation(
       operationId = "checkAudit",
-      summary = "Tells whether records were changed, removed or put in another order",
+      summary = "Verifies that no audit records were modified, removed or reordered",
       description =
-          "Each node reads all that it has, which takes some seconds if that is much, and compares"
-              + " it with what the cluster remembers.")
+          "Each node reads its whole audit log and compares it with the cluster's checkpoint."
+              + " This can take several seconds.")
   @APIResponse(
       responseCode = "200",
-      description = "What the nodes found",
+      description = "The result for each node",
       content = @Content(schema = @Schema(implementation = CheckedJournals.class)))
   public Uni<Answer> check(@Context RoutingContext context) {
     Query.of(context, Set.of());
@@ -186,10 +192,11 @@ public class AuditResource {
   @Produces(LINES)
   @Operation(
       operationId = "exportAudit",
-      summary = "Exports records as lines of JSON, node by node, the oldest first",
+      summary = "Exports audit records as JSON Lines, grouped by node, oldest first",
       description =
-          "The very lines that the nodes keep: each has the SHA-256 of the one before it. For a"
-              + " node that does not answer there is a line with its name and `silent`.")
+          "Lines are returned exactly as stored, each with the SHA-256 hash of the previous"
+              + " line. A node that does not respond is reported in a line with its name and"
+              + " `silent`.")
   @Parameter(name = "who", in = ParameterIn.QUERY, description = AS_LISTED)
   @Parameter(name = "kind", in = ParameterIn.QUERY, description = AS_LISTED)
   @Parameter(name = "author", in = ParameterIn.QUERY, description = AS_LISTED)
@@ -199,10 +206,10 @@ public class AuditResource {
   @Parameter(name = "outcome", in = ParameterIn.QUERY, description = AS_LISTED)
   @Parameter(name = AuditQuery.SINCE, in = ParameterIn.QUERY, description = AS_LISTED)
   @Parameter(name = AuditQuery.UNTIL, in = ParameterIn.QUERY, description = AS_LISTED)
-  @Parameter(name = NODE, in = ParameterIn.QUERY, description = "Only what this node has")
+  @Parameter(name = NODE, in = ParameterIn.QUERY, description = "Exports only this node's records")
   @APIResponse(
       responseCode = "200",
-      description = "The lines",
+      description = "The audit records, one per line",
       content = @Content(mediaType = LINES, schema = @Schema(type = SchemaType.STRING)))
   public Uni<Answer> export(@Context RoutingContext context) {
     Query query = Query.of(context, EXPORT_PARAMETERS);
@@ -210,7 +217,7 @@ public class AuditResource {
     SortedSet<String> nodes = journals.nodes();
     String node = query.text(NODE);
     if (node != null && !nodes.contains(node)) {
-      throw Query.invalid(NODE, "is one of " + nodes);
+      throw Query.invalid(NODE, "must be one of " + nodes);
     }
     Collection<String> wanted = node == null ? new TreeSet<>(nodes) : List.of(node);
     return Uni.createFrom()

@@ -77,10 +77,10 @@ public class BarriersResource {
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @Operation(
       operationId = "listBarriers",
-      summary = "Lists the barriers that are raised; long poll")
+      summary = "Lists raised barriers (supports long polling)")
   @APIResponse(
       responseCode = "200",
-      description = "A page, in the order of names",
+      description = "A page of results, sorted by name",
       content = @Content(schema = @Schema(implementation = BarrierPage.class)))
   public Uni<Answer> list(@Context RoutingContext context) {
     return requests.list(
@@ -97,14 +97,14 @@ public class BarriersResource {
   @Path("/{barrier}")
   @Operation(
       operationId = "getBarrier",
-      summary = "Shows whether a barrier is raised; waits until it is lifted if asked to",
+      summary = "Returns whether a barrier is raised, optionally waiting until it is lifted",
       description =
-          "With `Prefer: wait=30` alone it waits until the barrier is lifted, at most so long;"
-              + " `raised` tells whether it still is. With `If-None-Match`, too, it is a long poll: for"
-              + " one that is raised as for one that is lifted.")
+          "With only `Prefer: wait=30`, the request waits until the barrier is lifted or the"
+              + " time runs out; check `raised` in the response. With `If-None-Match` as well,"
+              + " it is a long poll for any change.")
   @APIResponse(
       responseCode = "200",
-      description = "As it is; one that nobody has raised is not raised",
+      description = "The barrier's state. An unknown barrier is reported as not raised",
       content = @Content(schema = @Schema(implementation = BarrierShown.class)))
   public Uni<Answer> get(@Context RoutingContext context) {
     Place place = RecipeRequests.place(context, Barriers::place);
@@ -169,16 +169,14 @@ public class BarriersResource {
 
   @PUT
   @Path("/{barrier}")
-  @Operation(
-      operationId = "raiseBarrier",
-      summary = "Raises a barrier; one that is raised stays so")
+  @Operation(operationId = "raiseBarrier", summary = "Raises a barrier (idempotent)")
   @APIResponse(
       responseCode = "200",
-      description = "It was raised before",
+      description = "The barrier was already raised",
       content = @Content(schema = @Schema(implementation = BarrierShown.class)))
   @APIResponse(
       responseCode = "201",
-      description = "It is raised now",
+      description = "The barrier was raised",
       content = @Content(schema = @Schema(implementation = BarrierShown.class)))
   @Fenced
   public Uni<Answer> raise(@Context RoutingContext context) {
@@ -194,10 +192,10 @@ public class BarriersResource {
   @Path("/{barrier}")
   @Operation(
       operationId = "liftBarrier",
-      summary = "Lifts a barrier: all who wait pass; one that is not raised stays so")
+      summary = "Lifts a barrier and releases all waiters (idempotent)")
   @APIResponse(
       responseCode = "200",
-      description = "It is not raised any more",
+      description = "The barrier is lifted",
       content = @Content(schema = @Schema(implementation = BarrierShown.class)))
   @Fenced
   public Uni<Answer> lift(@Context RoutingContext context) {

@@ -87,38 +87,37 @@ public class ChangesResource {
   @GET
   @Operation(
       operationId = "listChanges",
-      summary = "Lists the changes of all items, newest first; long-polls",
+      summary = "Lists changes to all items, newest first (supports long polling)",
       description =
-          "A page with `author` or `search` ends after looking at 10,000 changes: follow `next`,"
-              + " also of a page that is empty.")
+          "With `author` or `search`, each page scans at most 10,000 changes. Follow `next`"
+              + " even if a page is empty.")
   @Parameter(
       name = NAMESPACE,
       in = ParameterIn.QUERY,
-      description = "Only changes in this one",
+      description = "Filters by namespace",
       schema = @Schema(type = SchemaType.STRING))
   @Parameter(name = ConfigsResource.PREFIX, in = ParameterIn.QUERY)
   @Parameter(
       name = ConfigProblems.AUTHOR,
       in = ParameterIn.QUERY,
-      description = "Only changes by exactly this author",
+      description = "Filters by author (exact match)",
       schema = @Schema(type = SchemaType.STRING))
   @Parameter(
       name = ItemSearch.SEARCH,
       in = ParameterIn.QUERY,
-      description =
-          "Only changes with this in the item's name or in the message, whatever its case",
+      description = "Searches item names and messages (case-insensitive)",
       schema = @Schema(type = SchemaType.STRING, minLength = 1, maxLength = 256))
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @APIResponse(
       responseCode = "200",
-      description = "A page",
+      description = "A page of changes",
       content = @Content(schema = @Schema(implementation = RecentChangePage.class)))
   public Uni<Answer> list(@Context RoutingContext context) {
     Query query = Query.of(context, PARAMETERS);
     String namespace = query.text(NAMESPACE);
     if (namespace != null && !Namespaces.isName(namespace)) {
-      throw Query.invalid(NAMESPACE, "is " + Namespaces.NAME_RULE);
+      throw Query.invalid(NAMESPACE, "must be " + Namespaces.NAME_RULE);
     }
     Cursor cursor = Cursor.of(context, query, "");
     RecentChanges.Selection selection =

@@ -30,7 +30,9 @@ final class ClientCertificates {
     } catch (CertificateExpiredException | CertificateNotYetValidException invalid) {
       throw new Problem(
           Code.INVALID_TOKEN,
-          "the client certificate is valid until " + certificate.getNotAfter().toInstant());
+          "The client certificate is expired or not yet valid. Its expiry time is "
+              + certificate.getNotAfter().toInstant()
+              + ".");
     } catch (AccessException unreadable) {
       throw new Problem(Code.INVALID_TOKEN, String.valueOf(unreadable.getMessage()));
     }

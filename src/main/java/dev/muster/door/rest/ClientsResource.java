@@ -111,23 +111,24 @@ public class ClientsResource {
   @GET
   @Operation(
       operationId = "listClients",
-      summary = "Lists the clients that follow configuration or services; furthest behind first",
+      summary = "Lists clients that watch configuration or services, most out of date first",
       description =
-          "On all nodes, with some of what each follows. What a client is behind with comes first.")
+          "Covers all nodes. Each client has a sample of its subscriptions, with outdated ones"
+              + " first.")
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Parameter(
       name = ItemSearch.SEARCH,
       in = ParameterIn.QUERY,
-      description = "Only those with this in name, address or agent, whatever its case",
+      description = "Searches client names, addresses and user agents (case-insensitive)",
       schema = @Schema(type = SchemaType.STRING, minLength = 1, maxLength = 256))
   @Parameter(
       name = BEHIND,
       in = ParameterIn.QUERY,
-      description = "Only those that have something older than what is there",
+      description = "Includes only clients that are out of date",
       schema = @Schema(type = SchemaType.BOOLEAN))
   @APIResponse(
       responseCode = "200",
-      description = "Those who are furthest behind, and how many there are",
+      description = "The most outdated clients and the total count",
       content = @Content(schema = @Schema(implementation = ClientsShown.class)))
   public Uni<Answer> list(@Context RoutingContext context) {
     Query query = Query.of(context, Set.of(Query.LIMIT, ItemSearch.SEARCH, BEHIND));

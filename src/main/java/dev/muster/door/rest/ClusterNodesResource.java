@@ -86,18 +86,20 @@ public class ClusterNodesResource {
   @GET
   @Operation(
       operationId = "clusterNodes",
-      summary = "Asks all nodes how they do, and tells which did not answer",
-      description = "A node that does not answer within 2 s, or 30 s with `digest`, is silent.")
+      summary = "Returns the status of every node",
+      description =
+          "A node that does not respond within 2 s (30 s with `digest`) is reported as silent.")
   @Parameter(
       name = DIGEST,
       in = ParameterIn.QUERY,
       description =
-          "With a digest of each node's state: those of the same `applied` position must be the"
-              + " same. Each node reads all of its state for it",
+          "Includes a digest of each node's state, which requires reading all of it. Nodes at"
+              + " the same `applied` position must have the same digest",
       schema = @Schema(type = SchemaType.BOOLEAN))
   @APIResponse(
       responseCode = "200",
-      description = "Those that answered, by name, and the names of the others",
+      description =
+          "The status of each responding node, sorted by name, and the names of the others",
       content = @Content(schema = @Schema(implementation = NodesShown.class)))
   public Uni<Answer> list(@Context RoutingContext context) {
     boolean withDigest = Query.of(context, Set.of(DIGEST)).flag(DIGEST);

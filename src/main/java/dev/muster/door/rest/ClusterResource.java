@@ -56,7 +56,9 @@ public class ClusterResource {
   }
 
   @GET
-  @Operation(operationId = "clusterStatus", summary = "Shows leader, members, positions and sizes")
+  @Operation(
+      operationId = "clusterStatus",
+      summary = "Returns the cluster's leader, members, log positions and sizes")
   public Uni<Answer> status(@Context RoutingContext context) {
     Query query = Query.of(context, Set.of(Query.CONSISTENCY));
     return reads.state(context, query).map(this::status);
@@ -127,7 +129,9 @@ public class ClusterResource {
   @Path("/digest")
   @Operation(
       operationId = "clusterDigest",
-      summary = "Digest of this node's state: nodes that agree on 'applied' agree on all of it")
+      summary =
+          "Returns a digest of this node's state, for comparing nodes at the same `applied`"
+              + " position")
   public Uni<Answer> digest(@Context RoutingContext context) {
     Query query = Query.of(context, Set.of(Query.CONSISTENCY));
     return reads
@@ -148,7 +152,7 @@ public class ClusterResource {
 
   @GET
   @Path("/settings")
-  @Operation(operationId = "clusterSettings", summary = "Shows what is set for the whole cluster")
+  @Operation(operationId = "clusterSettings", summary = "Returns the cluster settings")
   public Uni<Answer> settings(@Context RoutingContext context) {
     Query query = Query.of(context, Set.of(Query.CONSISTENCY));
     return reads.state(context, query).map(ClusterResource::settings);
@@ -211,7 +215,7 @@ public class ClusterResource {
     ClusterSettings.Wish wish() {
       if (dataBudgetBytes == null && requestsPerSecond == null) {
         throw new Problem(
-                Code.MISSING_FIELD, "send 'dataBudgetBytes', 'requestsPerSecond', or both")
+                Code.MISSING_FIELD, "Send 'dataBudgetBytes', 'requestsPerSecond', or both.")
             .with("field", "dataBudgetBytes");
       }
       return new ClusterSettings.Wish(
@@ -223,7 +227,7 @@ public class ClusterResource {
   @Path("/settings")
   @Operation(
       operationId = "setClusterSettings",
-      summary = "Sets how much the tree may weigh, and how many requests each node takes")
+      summary = "Sets the storage quota and the per-node rate limits")
   @RequestBody(
       required = true,
       content =

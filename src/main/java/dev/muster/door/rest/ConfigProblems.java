@@ -89,7 +89,8 @@ final class ConfigProblems {
   static String namespace(RequestPath path) {
     String name = path.segment(3);
     if (!Namespaces.isName(name)) {
-      throw new Problem(Code.INVALID_NAME, "the name of a namespace is " + Namespaces.NAME_RULE);
+      throw new Problem(
+          Code.INVALID_NAME, "A namespace name must be " + Namespaces.NAME_RULE + ".");
     }
     return name;
   }
@@ -103,7 +104,7 @@ final class ConfigProblems {
 
   static Problem unknownNamespace(String namespace) {
     return new Problem(
-        Code.UNKNOWN_NAMESPACE, "there is no namespace '" + namespace + "'; create it first");
+        Code.UNKNOWN_NAMESPACE, "Namespace '" + namespace + "' does not exist. Create it first.");
   }
 
   /** What was written; throws why it was not. */

@@ -69,10 +69,10 @@ public class CountersResource {
   @GET
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
-  @Operation(operationId = "listCounters", summary = "Lists the counters that are set; long poll")
+  @Operation(operationId = "listCounters", summary = "Lists counters (supports long polling)")
   @APIResponse(
       responseCode = "200",
-      description = "A page, in the order of names",
+      description = "A page of results, sorted by name",
       content = @Content(schema = @Schema(implementation = CounterPage.class)))
   public Uni<Answer> list(@Context RoutingContext context) {
     return requests.list(
@@ -89,10 +89,10 @@ public class CountersResource {
   @Path("/{counter}")
   @Operation(
       operationId = "getCounter",
-      summary = "Shows a counter; one that nobody has set is 0; long poll")
+      summary = "Returns a counter's value, or 0 if it is not set (supports long polling)")
   @APIResponse(
       responseCode = "200",
-      description = "Its value",
+      description = "The counter's value",
       content = @Content(schema = @Schema(implementation = CounterShown.class)))
   public Uni<Answer> get(@Context RoutingContext context) {
     Place place = RecipeRequests.place(context, Counters::place);
@@ -110,9 +110,7 @@ public class CountersResource {
 
   @POST
   @Path("/{counter}")
-  @Operation(
-      operationId = "addToCounter",
-      summary = "Adds to a counter; tells what it was before, too")
+  @Operation(operationId = "addToCounter", summary = "Adds to a counter atomically")
   @RequestBody(
       required = true,
       content =
@@ -121,7 +119,7 @@ public class CountersResource {
               schema = @Schema(implementation = Addition.class)))
   @APIResponse(
       responseCode = "200",
-      description = "Added; nobody else was told this value",
+      description = "The new and previous values",
       content = @Content(schema = @Schema(implementation = CounterChanged.class)))
   @Fenced
   public Uni<Answer> add(@Context RoutingContext context) {
@@ -133,7 +131,8 @@ public class CountersResource {
             body -> {
               Long add = body.add();
               if (add == null) {
-                throw InstanceBody.missing("add", "a whole number; a negative one is taken away");
+                throw InstanceBody.missing(
+                    "add", "an integer to add, or a negative integer to subtract");
               }
               return Uni.createFrom().completionStage(() -> fenced.add(place, add));
             })
@@ -144,7 +143,7 @@ public class CountersResource {
   @Path("/{counter}")
   @Operation(
       operationId = "putCounter",
-      summary = "Sets a counter; with If-Match or If-None-Match, compares and sets")
+      summary = "Sets a counter. Use If-Match or If-None-Match for compare-and-set")
   @RequestBody(
       required = true,
       content =
@@ -153,11 +152,11 @@ public class CountersResource {
               schema = @Schema(implementation = CounterBody.class)))
   @APIResponse(
       responseCode = "200",
-      description = "It was set before",
+      description = "The counter was updated",
       content = @Content(schema = @Schema(implementation = CounterChanged.class)))
   @APIResponse(
       responseCode = "201",
-      description = "It was not set before",
+      description = "The counter was created",
       content = @Content(schema = @Schema(implementation = CounterChanged.class)))
   @Fenced
   public Uni<Answer> put(@Context RoutingContext context) {
@@ -170,7 +169,7 @@ public class CountersResource {
             body -> {
               Long value = body.value();
               if (value == null) {
-                throw InstanceBody.missing("value", "a whole number");
+                throw InstanceBody.missing("value", "an integer");
               }
               return Uni.createFrom().completionStage(() -> fenced.set(place, value, precondition));
             })
@@ -189,10 +188,10 @@ public class CountersResource {
 
   @DELETE
   @Path("/{counter}")
-  @Operation(operationId = "deleteCounter", summary = "Deletes a counter: it is 0 then")
+  @Operation(operationId = "deleteCounter", summary = "Deletes a counter, which resets it to 0")
   @APIResponse(
       responseCode = "200",
-      description = "It is not set any more",
+      description = "The counter was deleted",
       content = @Content(schema = @Schema(implementation = CounterDeleted.class)))
   @Fenced
   public Uni<Answer> delete(@Context RoutingContext context) {
@@ -200,7 +199,7 @@ public class CountersResource {
     Place place = RecipeRequests.place(context, Counters::place);
     Counters fenced = fencing.over(context, place.namespace(), counters, counters::over);
     if (EntityTag.condition(context) instanceof EntityTag.Condition.Absent) {
-      throw new Problem(Code.INVALID_HEADER, "'If-None-Match: *' makes no sense for a deletion");
+      throw new Problem(Code.INVALID_HEADER, "'If-None-Match: *' cannot be used with DELETE.");
     }
     var precondition = ConfigProblems.precondition(context);
     return Uni.createFrom()

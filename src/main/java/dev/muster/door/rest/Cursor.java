@@ -86,8 +86,8 @@ public final class Cursor {
   static Problem foreign() {
     return new Problem(
             Code.INVALID_CURSOR,
-            "the cursor is not one of this listing; use 'next' of its last page, with the same"
-                + " parameters, but for the limit")
+            "The cursor does not belong to this listing. Use 'next' from the previous page, and"
+                + " change no parameter other than 'limit'.")
         .with("parameter", Query.CURSOR);
   }
 

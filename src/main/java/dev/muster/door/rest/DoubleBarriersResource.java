@@ -95,10 +95,10 @@ public class DoubleBarriersResource {
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @Operation(
       operationId = "listDoubleBarriers",
-      summary = "Lists the double barriers that somebody is in; long poll")
+      summary = "Lists double barriers that have members (supports long polling)")
   @APIResponse(
       responseCode = "200",
-      description = "A page, in the order of names",
+      description = "A page of results, sorted by name",
       content = @Content(schema = @Schema(implementation = DoubleBarrierPage.class)))
   public Uni<Answer> list(@Context RoutingContext context) {
     return requests.list(
@@ -117,10 +117,10 @@ public class DoubleBarriersResource {
   @Path("/{barrier}")
   @Operation(
       operationId = "getDoubleBarrier",
-      summary = "Shows who has entered a double barrier, and whether it is open; long poll")
+      summary = "Returns a double barrier's members and whether it is open (supports long polling)")
   @APIResponse(
       responseCode = "200",
-      description = "Those who are inside, then those who wait, in the order in which they came",
+      description = "The members of the current round, then the waiting members, in arrival order",
       content = @Content(schema = @Schema(implementation = DoubleBarrierShown.class)))
   public Uni<Answer> get(@Context RoutingContext context) {
     Place place = RecipeRequests.place(context, DoubleBarriers::place);
@@ -163,10 +163,10 @@ public class DoubleBarriersResource {
   @Path("/{barrier}/members/{session}")
   @Operation(
       operationId = "enterDoubleBarrier",
-      summary = "Enters; waits until as many have entered if asked to",
+      summary = "Enters a double barrier, optionally waiting for the other members",
       description =
-          "Asking again changes nothing, and goes on waiting. Whoever comes while a round is open"
-              + " waits for the next one.")
+          "The request is idempotent; repeat it to keep waiting. A session that arrives during"
+              + " an open round waits for the next round.")
   @RequestBody(
       required = true,
       content =
@@ -175,11 +175,11 @@ public class DoubleBarriersResource {
               schema = @Schema(implementation = EnterBody.class)))
   @APIResponse(
       responseCode = "200",
-      description = "It is open",
+      description = "The barrier is open",
       content = @Content(schema = @Schema(implementation = Entered.class)))
   @APIResponse(
       responseCode = "202",
-      description = "It has entered; as many as are needed have not yet",
+      description = "The session has entered and is waiting for more members",
       content = @Content(schema = @Schema(implementation = Entered.class)))
   public Uni<Answer> enter(@Context RoutingContext context) {
     Query.of(context, Set.of());
@@ -192,7 +192,8 @@ public class DoubleBarriersResource {
             body -> {
               Long members = body.members();
               if (members == null) {
-                throw InstanceBody.missing("members", "how many begin together, this one included");
+                throw InstanceBody.missing(
+                    "members", "the number of members required, including this one");
               }
               return requests
                   .session(id, secret)
@@ -277,16 +278,16 @@ public class DoubleBarriersResource {
       name = ROUND,
       in = ParameterIn.QUERY,
       description =
-          "Of one who has left and asks again: the round whose end it waits for; the open one if"
-              + " absent",
+          "The round to wait for when repeating the request after leaving. Defaults to the open"
+              + " round",
       schema = @Schema(type = SchemaType.INTEGER, format = "int64"))
   @Operation(
       operationId = "leaveDoubleBarrier",
-      summary = "Leaves; waits until all of the round have left if asked to",
-      description = "Asking again changes nothing, and goes on waiting.")
+      summary = "Leaves a double barrier, optionally waiting for the other members to leave",
+      description = "The request is idempotent; repeat it to keep waiting.")
   @APIResponse(
       responseCode = "200",
-      description = "It has left; all have if `remaining` is 0",
+      description = "The session has left. All members have left if `remaining` is 0",
       content = @Content(schema = @Schema(implementation = BarrierLeft.class)))
   public Uni<Answer> leave(@Context RoutingContext context) {
     Query query = Query.of(context, Set.of(ROUND));

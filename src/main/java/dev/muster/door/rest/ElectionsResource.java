@@ -69,7 +69,7 @@ public class ElectionsResource {
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @Operation(
       operationId = "listElections",
-      summary = "Lists the elections that are in use or set; long poll")
+      summary = "Lists elections that are in use or configured (supports long polling)")
   public Uni<Answer> list(@Context RoutingContext context) {
     return views.list(context, Kind.ELECTION);
   }
@@ -80,7 +80,8 @@ public class ElectionsResource {
   @Operation(
       operationId = "getElection",
       summary =
-          "Shows who leads, in which term, what it proclaims, and who else stands; long poll, or SSE")
+          "Returns an election's leader, term, proclamation and candidates (supports long"
+              + " polling and SSE)")
   public Uni<Answer> get(@Context RoutingContext context) {
     return views.show(context, Kind.ELECTION);
   }
@@ -89,7 +90,7 @@ public class ElectionsResource {
   @Path("/{election}")
   @Operation(
       operationId = "putElection",
-      summary = "Sets an election's delay after its leader's death")
+      summary = "Sets the delay before a new leader is elected after the leader's session expires")
   @RequestBody(
       content =
           @Content(
@@ -109,7 +110,7 @@ public class ElectionsResource {
   @Path("/{election}")
   @Operation(
       operationId = "deleteElection",
-      summary = "Forgets an election that nobody uses, and what was set of it")
+      summary = "Deletes an unused election and its settings")
   public Uni<Answer> delete(@Context RoutingContext context) {
     return requests.delete(context, Kind.ELECTION);
   }
@@ -119,11 +120,11 @@ public class ElectionsResource {
   @Parameter(name = SyncRequests.STAY, in = ParameterIn.QUERY)
   @Operation(
       operationId = "campaign",
-      summary = "Has a session stand for an election; waits until it leads",
+      summary = "Enters a session as a candidate, optionally waiting until it is elected",
       description =
-          "As locks are acquired: a candidate that shall stand for longer than the request says"
-              + " `stay=true`. The body is what it proclaims once it leads; another one replaces it"
-              + " until then.")
+          "Works like acquiring a lock. Use `stay=true` to remain a candidate after the request"
+              + " ends. The body is the value to proclaim once elected; until then, a new"
+              + " request replaces it.")
   @RequestBody(
       required = false,
       content =
@@ -132,11 +133,11 @@ public class ElectionsResource {
               schema = @Schema(implementation = Proclamation.class)))
   @APIResponse(
       responseCode = "200",
-      description = "The session holds it",
+      description = "The session is the leader",
       content = @Content(mediaType = MediaType.APPLICATION_JSON))
   @APIResponse(
       responseCode = "202",
-      description = "The session waits for it",
+      description = "The session is a waiting candidate",
       content = @Content(mediaType = MediaType.APPLICATION_JSON))
   public Uni<Answer> campaign(@Context RoutingContext context) {
     Query query = Query.of(context, Set.of(SyncRequests.STAY));
@@ -151,14 +152,14 @@ public class ElectionsResource {
   @Path("/{election}/candidates/{session}")
   @Operation(
       operationId = "getCandidate",
-      summary = "Shows whether a session leads, or how many are before it")
+      summary = "Returns whether a session is the leader, or its position in the queue")
   @APIResponse(
       responseCode = "200",
-      description = "The session holds it",
+      description = "The session is the leader",
       content = @Content(mediaType = MediaType.APPLICATION_JSON))
   @APIResponse(
       responseCode = "202",
-      description = "The session waits for it",
+      description = "The session is a waiting candidate",
       content = @Content(mediaType = MediaType.APPLICATION_JSON))
   public Uni<Answer> candidate(@Context RoutingContext context) {
     SyncKey key = key(context);
@@ -171,7 +172,7 @@ public class ElectionsResource {
   @Parameter(name = SyncRequests.FORCE, in = ParameterIn.QUERY)
   @Operation(
       operationId = "resign",
-      summary = "Has a session lead, or stand, no longer; by force, for operators")
+      summary = "Resigns leadership or withdraws a candidate. Operators can force this")
   public Uni<Answer> resign(@Context RoutingContext context) {
     return requests.release(context, List.of(key(context)));
   }
@@ -179,7 +180,7 @@ public class ElectionsResource {
   @PUT
   @Path("/{election}/candidates/{session}/proclamation")
   @Parameter(name = SyncRequests.TOKEN, in = ParameterIn.QUERY)
-  @Operation(operationId = "proclaim", summary = "Has the leader tell something else of itself")
+  @Operation(operationId = "proclaim", summary = "Updates the leader's proclamation")
   @RequestBody(
       content =
           @Content(

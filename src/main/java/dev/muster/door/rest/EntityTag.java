@@ -56,12 +56,13 @@ public final class EntityTag {
     String match = Headers.single(context, HttpHeaderNames.IF_MATCH);
     String noneMatch = Headers.single(context, HttpHeaderNames.IF_NONE_MATCH);
     if (match != null && noneMatch != null) {
-      throw new Problem(Code.INVALID_HEADER, "send If-Match or If-None-Match, not both");
+      throw new Problem(Code.INVALID_HEADER, "Send If-Match or If-None-Match, not both.");
     }
     if (noneMatch != null) {
       if (!noneMatch.trim().equals("*")) {
         throw new Problem(
-            Code.INVALID_ETAG, "a write takes 'If-None-Match: *' (create only), no entity tag");
+            Code.INVALID_ETAG,
+            "On a write, If-None-Match must be '*' (create only), not an entity tag.");
       }
       return new Condition.Absent();
     }
@@ -73,7 +74,8 @@ public final class EntityTag {
       return new Condition.Present();
     }
     if (tag.startsWith("W/")) {
-      throw new Problem(Code.INVALID_ETAG, "If-Match compares strong entity tags only, not W/...");
+      throw new Problem(
+          Code.INVALID_ETAG, "If-Match requires a strong entity tag, without the W/ prefix.");
     }
     return new Condition.Revision(revision(tag));
   }
@@ -106,6 +108,7 @@ public final class EntityTag {
       }
     }
     throw new Problem(
-        Code.INVALID_ETAG, "an entity tag here is a revision in double quotes, such as \"42\"");
+        Code.INVALID_ETAG,
+        "An entity tag must be a revision in double quotes, for example \"42\".");
   }
 }

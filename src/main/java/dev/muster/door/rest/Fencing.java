@@ -60,7 +60,8 @@ public class Fencing {
     for (String header : sent) {
       for (String each : header.split(",", -1)) {
         if (fences.size() == CoordinationLimits.FENCES_MAX) {
-          throw invalid("a write carries at most " + CoordinationLimits.FENCES_MAX + " fences");
+          throw invalid(
+              "A write can have at most " + CoordinationLimits.FENCES_MAX + " fencing tokens.");
         }
         fences.add(fence(each.trim(), namespace));
       }
@@ -72,22 +73,23 @@ public class Fencing {
     int equals = text.indexOf('=');
     long token = equals < 0 ? -1 : Numbers.whole(text.substring(equals + 1));
     if (token < 0) {
-      throw invalid("a fence is a lock's name and its token, such as 'orders=4711'");
+      throw invalid("Send a lock name and its token, for example 'orders=4711'.");
     }
     String[] parts = text.substring(0, equals).split("/", -1);
     String of = parts.length == 3 ? parts[0] : namespace;
     if (parts.length > 3) {
-      throw invalid("the name of a lock may have its kind and its namespace before it, no more");
+      throw invalid("A lock must be written as 'name', 'kind/name' or 'namespace/kind/name'.");
     }
     if (of == null) {
-      throw invalid("here the namespace has to be named, too, such as 'shop/locks/orders=4711'");
+      throw invalid(
+          "This request requires the lock's namespace, for example 'shop/locks/orders=4711'.");
     }
     if (!Namespaces.isName(of)) {
-      throw invalid("the name of a namespace is " + Namespaces.NAME_RULE);
+      throw invalid("A namespace name must be " + Namespaces.NAME_RULE + ".");
     }
     Kind kind = parts.length == 1 ? Kind.LOCK : Kind.of(parts[parts.length - 2]);
     if (kind == null) {
-      throw invalid("tokens are of 'locks', 'elections' and 'semaphores'");
+      throw invalid("The kind must be 'locks', 'elections' or 'semaphores'.");
     }
     try {
       return new Fence(new SyncKey(of, kind, parts[parts.length - 1]), token);
@@ -97,7 +99,7 @@ public class Fencing {
   }
 
   private static Problem invalid(String what) {
-    return new Problem(Code.INVALID_FENCE, "the header " + HEADER + ": " + what)
+    return new Problem(Code.INVALID_FENCE, "The " + HEADER + " header is invalid. " + what)
         .with("header", HEADER);
   }
 
@@ -105,10 +107,10 @@ public class Fencing {
   static Problem notHere() {
     return new Problem(
             Code.FENCE_NOT_SUPPORTED,
-            "the header "
+            "This request does not support the "
                 + HEADER
-                + " guards writes of configuration, of the tree, and of counters, queues and"
-                + " barriers; this request would not look at it: leave it out")
+                + " header. Fencing applies only to writes to configuration, the tree, counters,"
+                + " queues and barriers.")
         .with("header", HEADER);
   }
 }

@@ -78,11 +78,11 @@ public class Gate {
     return switch (context.statusCode()) {
       case 400 ->
           host == null
-              ? new Problem(Code.INVALID_HEADER, "a request of HTTP/1.1 needs the header Host")
+              ? new Problem(Code.INVALID_HEADER, "An HTTP/1.1 request must have a Host header.")
                   .with("header", "Host")
-              : new Problem(Code.BAD_REQUEST, "the request is malformed");
+              : new Problem(Code.BAD_REQUEST, "The request is malformed.");
       case 404, 405 -> Failures.notThere(context.request());
-      case 413 -> new Problem(Code.BODY_TOO_LARGE, "the body is too large");
+      case 413 -> new Problem(Code.BODY_TOO_LARGE, "The request body is too large.");
       default -> null;
     };
   }
@@ -93,35 +93,33 @@ public class Gate {
     return switch (code) {
       case "URI_TOO_LONG" ->
           new Problem(
-                  Code.URI_TOO_LONG,
-                  "the request line is too long; long names and parameters are not taken")
+                  Code.URI_TOO_LONG, "The request line is too long. Shorten the path or the query.")
               .with("max", limits.getMaxInitialLineLength());
       case "HEADERS_TOO_LARGE" ->
-          new Problem(Code.HEADERS_TOO_LARGE, "the headers are too large together; send fewer")
+          new Problem(Code.HEADERS_TOO_LARGE, "The request headers are too large in total.")
               .with("max", limits.getMaxHeaderSize());
       case "INVALID_CONTENT_LENGTH" ->
           new Problem(
               Code.INVALID_CONTENT_LENGTH,
-              "Content-Length is the number of bytes of the body, a whole number from 0 on, sent"
-                  + " once");
+              "Content-Length must be a non-negative integer and appear only once.");
       case "AMBIGUOUS_LENGTH" ->
           new Problem(
               Code.AMBIGUOUS_LENGTH,
-              "send Content-Length, or (not in version 1.0) 'Transfer-Encoding: chunked', once and"
-                  + " never both");
+              "Send either Content-Length or 'Transfer-Encoding: chunked', and only once."
+                  + " HTTP/1.0 does not support chunked encoding.");
       case "INVALID_HEADER" ->
-          new Problem(Code.INVALID_HEADER, "a request has the header Host once")
+          new Problem(Code.INVALID_HEADER, "A request must have exactly one Host header.")
               .with("header", "Host");
       default ->
           new Problem(
               Code.MALFORMED_REQUEST,
-              "this is not HTTP: a request is a line 'GET /path HTTP/1.1', lines 'Name: value', an"
-                  + " empty line");
+              "The request is not valid HTTP. Send a request line such as 'GET /path HTTP/1.1',"
+                  + " headers as 'Name: value', and an empty line.");
     };
   }
 
   private void malformed(RoutingContext context) {
-    Problem problem = new Problem(Code.BAD_REQUEST, "the request is malformed");
+    Problem problem = new Problem(Code.BAD_REQUEST, "The request is malformed.");
     try {
       RequestPath.parse(context.request().path());
     } catch (Problem found) {
@@ -251,7 +249,7 @@ public class Gate {
     boolean hasPath = target.startsWith("/") || target.contains("://");
     if (!hasPath || request.method() == HttpMethod.CONNECT) {
       throw new Problem(
-          Code.INVALID_TARGET, "the request line needs a path that begins with a slash");
+          Code.INVALID_TARGET, "The request target must be a path that starts with a slash.");
     }
   }
 

@@ -60,10 +60,12 @@ public class GroupsResource {
   @GET
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
-  @Operation(operationId = "listGroups", summary = "Lists the groups that have members; long poll")
+  @Operation(
+      operationId = "listGroups",
+      summary = "Lists groups that have members (supports long polling)")
   @APIResponse(
       responseCode = "200",
-      description = "A page, in the order of names",
+      description = "A page of results, sorted by name",
       content = @Content(schema = @Schema(implementation = GroupPage.class)))
   public Uni<Answer> list(@Context RoutingContext context) {
     return requests.list(
@@ -83,9 +85,8 @@ public class GroupsResource {
   @Parameter(name = Query.FROM, in = ParameterIn.QUERY)
   @Operation(
       operationId = "getGroup",
-      summary = "Shows the members of a group, with what each says of itself; long poll, or SSE",
-      description =
-          "A page ends early rather than hold more than 4 MiB of what they say: follow `next`.")
+      summary = "Lists a group's members and their data (supports long polling and SSE)",
+      description = "A page contains at most 4 MiB of member data. Follow `next` for the rest.")
   public Uni<Answer> get(@Context RoutingContext context) {
     Place place = RecipeRequests.place(context, Groups::place);
     if (Headers.wantsEvents(context)) {
@@ -171,7 +172,7 @@ public class GroupsResource {
 
   @GET
   @Path("/{group}/members/{id}")
-  @Operation(operationId = "getMember", summary = "Shows a member of a group; long poll")
+  @Operation(operationId = "getMember", summary = "Returns a group member (supports long polling)")
   public Uni<Answer> getMember(@Context RoutingContext context) {
     Place place = RecipeRequests.place(context, Groups::place);
     String id = RecipeRequests.member(context);
@@ -204,7 +205,7 @@ public class GroupsResource {
   @Path("/{group}/members/{id}")
   @Operation(
       operationId = "joinGroup",
-      summary = "Joins a group, as long as the session lives; or says something else of a member")
+      summary = "Joins a group for the lifetime of a session, or updates a member's data")
   @RequestBody(
       required = true,
       content =
@@ -213,11 +214,11 @@ public class GroupsResource {
               schema = @Schema(implementation = MemberBody.class)))
   @APIResponse(
       responseCode = "200",
-      description = "It was a member before",
+      description = "The member was already in the group",
       content = @Content(schema = @Schema(implementation = MemberJoined.class)))
   @APIResponse(
       responseCode = "201",
-      description = "It is a member now",
+      description = "The member joined the group",
       content = @Content(schema = @Schema(implementation = MemberJoined.class)))
   public Uni<Answer> join(@Context RoutingContext context) {
     Query.of(context, Set.of());
@@ -229,7 +230,8 @@ public class GroupsResource {
         .flatMap(
             body -> {
               if (body.session() == null) {
-                throw InstanceBody.missing("session", "the one that it is a member as long as");
+                throw InstanceBody.missing(
+                    "session", "the id of the session that owns the membership");
               }
               String data = (body.data() == null ? JsonText.NULL : body.data()).text();
               return requests
@@ -257,10 +259,10 @@ public class GroupsResource {
   @Path("/{group}/members/{id}")
   @Operation(
       operationId = "leaveGroup",
-      summary = "Leaves a group; needs the secret of the session that joined")
+      summary = "Leaves a group. Requires the secret of the session that joined")
   @APIResponse(
       responseCode = "200",
-      description = "It is no member any more",
+      description = "The member left the group",
       content = @Content(schema = @Schema(implementation = MemberLeft.class)))
   public Uni<Answer> leave(@Context RoutingContext context) {
     Query.of(context, Set.of());

@@ -30,7 +30,7 @@ public final class Headers {
     }
     List<String> values = context.request().headers().getAll(name);
     if (values.size() > 1) {
-      throw new Problem(Code.INVALID_HEADER, "the header " + name + " was sent more than once")
+      throw new Problem(Code.INVALID_HEADER, "The " + name + " header was sent more than once.")
           .with("header", name.toString());
     }
     return value;
@@ -46,7 +46,7 @@ public final class Headers {
     if (revision < 0) {
       throw new Problem(
               Code.INVALID_HEADER,
-              "the header " + name + " is a revision: a whole number from 0 on, plain digits")
+              "The " + name + " header must be a revision (a non-negative integer, digits only).")
           .with("header", name);
     }
     return revision;
@@ -67,11 +67,11 @@ public final class Headers {
     if (seconds > RestLimits.WAIT_SECONDS_MAX) {
       throw new Problem(
               Code.WAIT_TOO_LONG,
-              "a request waits at most "
+              "The wait time must be at most "
                   + RestLimits.WAIT_SECONDS_MAX
                   + " seconds, not "
                   + seconds
-                  + ": ask again when they are over")
+                  + ". Repeat the request to wait longer.")
           .with("value", seconds)
           .with("max", RestLimits.WAIT_SECONDS_MAX);
     }
@@ -91,8 +91,9 @@ public final class Headers {
         if (seconds < 0) {
           throw new Problem(
                   Code.INVALID_HEADER,
-                  "'Prefer: wait=' takes a whole number of seconds, up to "
-                      + RestLimits.WAIT_SECONDS_MAX)
+                  "'Prefer: wait=' must be a whole number of seconds, at most "
+                      + RestLimits.WAIT_SECONDS_MAX
+                      + ".")
               .with("header", "Prefer");
         }
         return seconds;
@@ -126,8 +127,8 @@ public final class Headers {
       } catch (RuntimeException malformed) {
         throw new Problem(
                 Code.INVALID_HEADER,
-                "the header Accept is a list of media types, such as"
-                    + " 'application/json, text/plain;q=0.5'")
+                "The Accept header must be a list of media types, for example"
+                    + " 'application/json, text/plain;q=0.5'.")
             .with("header", "Accept");
       }
     }

@@ -79,18 +79,18 @@ public class HistoriesResource {
   @GET
   @Operation(
       operationId = "listHistories",
-      summary = "Lists what happened last to each item; with deleted=true, what can be restored",
-      description = "Long-polls. A page may have few items, or none, and yet a `next`.")
+      summary = "Lists the latest change to each item, or restorable items with deleted=true",
+      description = "Supports long polling. Follow `next` even if a page is short or empty.")
   @Parameter(
       name = DELETED,
       in = ParameterIn.QUERY,
-      description = "Only of items that are deleted",
+      description = "Includes only deleted items",
       schema = @Schema(type = SchemaType.BOOLEAN))
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @APIResponse(
       responseCode = "200",
-      description = "A page",
+      description = "A page of item histories",
       content = @Content(schema = @Schema(implementation = HistoryPage.class)))
   public Uni<Answer> list(@Context RoutingContext context) {
     String namespace = ConfigProblems.namespace(RequestPath.of(context));

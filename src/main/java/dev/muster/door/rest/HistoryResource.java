@@ -95,17 +95,17 @@ public class HistoryResource {
   @GET
   @Operation(
       operationId = "listReleases",
-      summary = "Lists an item's releases, newest first; long-polls",
-      description = "`next` is the `before` of the next page.")
+      summary = "Lists an item's releases, newest first (supports long polling)",
+      description = "Pass `next` as `before` to get the next page.")
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Parameter(
       name = BEFORE,
       in = ParameterIn.QUERY,
-      description = "Only releases with lower numbers",
+      description = "Includes only releases with a lower number",
       schema = @Schema(type = SchemaType.INTEGER, format = "int64", minimum = "1"))
   @APIResponse(
       responseCode = "200",
-      description = "A page",
+      description = "A page of releases",
       content = @Content(schema = @Schema(implementation = History.class)))
   public Uni<Answer> list(@Context RoutingContext context) {
     Named name = Named.of(context);
@@ -131,11 +131,11 @@ public class HistoryResource {
   static Problem neverWas(Named name) {
     return new Problem(
         Code.UNKNOWN_ITEM,
-        "there is and was no item '"
+        "Item '"
             + name.item()
-            + "' in the namespace '"
+            + "' does not exist in namespace '"
             + name.namespace()
-            + "'");
+            + "' and has no history.");
   }
 
   private static History page(State state, Named name, long before, int limit) {
@@ -152,28 +152,29 @@ public class HistoryResource {
   @POST
   @Operation(
       operationId = "rollBackConfig",
-      summary = "Publishes an old release again, as a release of its own",
-      description = "Takes `If-Match` and `If-None-Match` like a PUT; restores deleted items.")
+      summary = "Rolls back by publishing an earlier release as a new release",
+      description =
+          "Accepts `If-Match` and `If-None-Match` like a PUT. Also restores deleted items.")
   @Parameter(
       name = ROLLBACK,
       in = ParameterIn.QUERY,
       required = true,
-      description = "The number of the release",
+      description = "The release number to roll back to",
       schema = @Schema(type = SchemaType.INTEGER, format = "int64", minimum = "1"))
   @APIResponse(
       responseCode = "200",
-      description = "The item is as it was, or was so already",
+      description = "The item was rolled back, or already matched the release",
       content = @Content(schema = @Schema(implementation = ConfigItemResource.ItemWritten.class)))
   @APIResponse(
       responseCode = "201",
-      description = "The deleted item is there again",
+      description = "The deleted item was restored",
       content = @Content(schema = @Schema(implementation = ConfigItemResource.ItemWritten.class)))
   @Fenced
   public Uni<Answer> rollback(@Context RoutingContext context) {
     Named name = Named.of(context);
     Query query = Query.of(context, ROLLBACK_PARAMETERS);
     if (query.text(ROLLBACK) == null) {
-      throw Query.invalid(ROLLBACK, "is missing: the number of the release to publish again");
+      throw Query.invalid(ROLLBACK, "is required. Send the release number to roll back to");
     }
     long number = query.number(ROLLBACK, 0, 1, Integer.MAX_VALUE);
     Publication publication = ConfigProblems.publication(context, query);

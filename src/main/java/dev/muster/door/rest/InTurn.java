@@ -18,7 +18,7 @@ final class InTurn {
   InTurn(int atOnceMax, Code code, String what) {
     this.free = new Semaphore(atOnceMax);
     this.code = code;
-    this.detail = atOnceMax + " " + what + " are under way on this node: try again";
+    this.detail = "This node is already running " + atOnceMax + " " + what + ". Try again later.";
   }
 
   /** Gives the turn back however the work ends. */

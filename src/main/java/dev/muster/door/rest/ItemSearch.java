@@ -24,8 +24,7 @@ record ItemSearch(@Nullable String inName, @Nullable String inContent)
   static @Nullable String text(Query query, String parameter) {
     String text = query.text(parameter);
     if (text != null && (text.isEmpty() || text.length() > RestLimits.SEARCH_CHARS_MAX)) {
-      throw Query.invalid(
-          parameter, "is a text of 1 to " + RestLimits.SEARCH_CHARS_MAX + " characters");
+      throw Query.invalid(parameter, "must be 1 to " + RestLimits.SEARCH_CHARS_MAX + " characters");
     }
     return text;
   }

@@ -82,13 +82,13 @@ public final class Json {
    */
   public static <T> T decode(byte[] json, Class<T> type) {
     if (json.length == 0) {
-      throw new Problem(Code.INVALID_JSON, "the body is empty; a JSON object is needed");
+      throw new Problem(Code.INVALID_JSON, "The request body is empty. Send a JSON object.");
     }
     try {
       demandUtf8(json);
       T value = MAPPER.readValue(json, type);
       if (value == null) {
-        throw new Problem(Code.INVALID_JSON, "the body is null; a JSON object is needed");
+        throw new Problem(Code.INVALID_JSON, "The request body must be a JSON object, not null.");
       }
       return value;
     } catch (IOException e) {
@@ -105,7 +105,7 @@ public final class Json {
     try {
       T value = MAPPER.treeToValue(part, type);
       if (value == null) {
-        throw new Problem(Code.INVALID_JSON, "it is null; a JSON object is needed");
+        throw new Problem(Code.INVALID_JSON, "The value must be a JSON object, not null.");
       }
       return value;
     } catch (JsonProcessingException e) {
@@ -121,7 +121,7 @@ public final class Json {
     }
     if (marked) {
       throw new Problem(
-          Code.INVALID_JSON, "the body is not JSON in UTF-8, without a byte-order mark");
+          Code.INVALID_JSON, "The request body must be UTF-8 JSON without a byte-order mark.");
     }
   }
 
@@ -138,25 +138,27 @@ public final class Json {
     if (error instanceof WholeText.BrokenException broken) {
       String field = field(broken);
       return new Problem(
-              Code.INVALID_FIELD, "the field '" + field + "': " + broken.getOriginalMessage())
+              Code.INVALID_FIELD,
+              "The field '" + field + "' is invalid: " + broken.getOriginalMessage() + ".")
           .with("field", field);
     }
     if (error instanceof UnrecognizedPropertyException unknown) {
       String field = field(unknown);
       return new Problem(
               Code.UNKNOWN_FIELD,
-              "the field '"
+              "Unknown field '"
                   + field
-                  + "' is not known here; known are "
-                  + unknown.getKnownPropertyIds())
+                  + "'. Supported fields: "
+                  + unknown.getKnownPropertyIds()
+                  + ".")
           .with("field", field);
     }
     if (error instanceof StreamConstraintsException) {
       return new Problem(
           Code.INVALID_JSON,
-          "the body passes a limit of JSON here: at most "
+          "The request body exceeds a JSON limit: at most "
               + RestLimits.JSON_DEPTH_MAX
-              + " levels, 1,000 digits a number");
+              + " levels of nesting and 1,000 digits per number.");
     }
     if (error instanceof JsonMappingException mapping
         && (!(mapping.getCause() instanceof JsonProcessingException)
@@ -164,7 +166,8 @@ public final class Json {
                 instanceof InputCoercionException)) { // a number that is too large
       String field = field(mapping);
       if (!field.isEmpty()) {
-        return new Problem(Code.INVALID_FIELD, "the field '" + field + "' needs " + needed(mapping))
+        return new Problem(
+                Code.INVALID_FIELD, "The field '" + field + "' must be " + needed(mapping) + ".")
             .with("field", field);
       }
     }
@@ -179,7 +182,7 @@ public final class Json {
                   + ")";
       return new Problem(Code.INVALID_JSON, firstLine(processing) + where);
     }
-    return new Problem(Code.INVALID_JSON, "the body is not JSON in UTF-8");
+    return new Problem(Code.INVALID_JSON, "The request body is not valid UTF-8 JSON.");
   }
 
   /** {@code metadata.zone}, {@code tags[2]}. */
@@ -202,19 +205,19 @@ public final class Json {
       type = tooLarge.getTargetType();
     }
     if (type == null) {
-      return "another value";
+      return "a valid value";
     }
     if (type == String.class) {
-      return "a text";
+      return "a string";
     }
     if (type == boolean.class || type == Boolean.class) {
       return "true or false";
     }
     if (type == int.class || type == Integer.class) {
-      return "a whole number of at most 32 bits";
+      return "a 32-bit integer";
     }
     if (type == long.class || type == Long.class) {
-      return "a whole number of at most 64 bits";
+      return "a 64-bit integer";
     }
     if (Number.class.isAssignableFrom(type) || type.isPrimitive()) {
       return "a number";
@@ -227,6 +230,8 @@ public final class Json {
     String line =
         WholeText.repaired(error.getOriginalMessage()).lines().findFirst().orElse("malformed");
     line = SOURCE.matcher(line).replaceAll("line $1, column $2");
-    return line.contains("dev.muster") || line.contains("java.") ? "not the shape needed" : line;
+    return line.contains("dev.muster") || line.contains("java.")
+        ? "The JSON does not have the expected structure"
+        : line;
   }
 }

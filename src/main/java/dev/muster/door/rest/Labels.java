@@ -39,7 +39,7 @@ final class Labels {
     return parse(
         text,
         what ->
-            new Problem(Code.INVALID_HEADER, "the header " + header + " " + what)
+            new Problem(Code.INVALID_HEADER, "The " + header + " header " + what + ".")
                 .with("header", header));
   }
 
@@ -51,10 +51,10 @@ final class Labels {
     for (String label : text.split(",", -1)) {
       int equals = label.indexOf('=');
       if (equals < 0) {
-        throw invalid.apply("is labels with values, as in team=pay,zone=eu");
+        throw invalid.apply("must be a list of name=value labels, for example team=pay,zone=eu");
       }
       if (labels.put(label.substring(0, equals), label.substring(equals + 1)) != null) {
-        throw invalid.apply("names a label twice");
+        throw invalid.apply("contains a duplicate label");
       }
     }
     return labels;
@@ -77,7 +77,9 @@ final class Labels {
         wanted.put(
             ItemMetadata.checkLabelName(name), equals < 0 ? null : label.substring(equals + 1));
       } catch (InvalidMetadataException noName) {
-        throw Query.invalid(parameter, "is labels, as in zone=eu,team: " + noName.getMessage());
+        throw Query.invalid(
+            parameter,
+            "must be a list of labels, for example zone=eu,team: " + noName.getMessage());
       }
     }
     return item -> hasAll(ItemMetadata.of(item.attributes()).labels(), wanted);

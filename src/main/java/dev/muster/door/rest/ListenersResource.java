@@ -98,14 +98,14 @@ public class ListenersResource {
   @Operation(
       operationId = "listListeners",
       summary =
-          "Lists who follows an item, on all nodes, with what each has; furthest behind first",
+          "Lists an item's listeners on all nodes with their revisions, most out of date first",
       description =
-          "Whoever polls it, alone or among others, or streams it, or follows a listing that it is"
-              + " in. Also of an item that does not exist: clients may wait for it.")
+          "Includes clients that poll the item (alone or in a batch), stream it, or watch a"
+              + " listing that contains it. An item that does not exist yet can have listeners.")
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @APIResponse(
       responseCode = "200",
-      description = "Those who follow it",
+      description = "The item's listeners",
       content = @Content(schema = @Schema(implementation = ItemListened.class)))
   public Uni<Answer> ofItem(@Context RoutingContext context) {
     int limit = Query.of(context, Set.of(Query.LIMIT)).limit();
@@ -156,16 +156,16 @@ public class ListenersResource {
   @GET
   @Operation(
       operationId = "listListened",
-      summary = "Lists the items that somebody follows, with how many do, on all nodes",
+      summary = "Lists watched items with their listener counts across all nodes",
       description =
-          "Whoever follows a listing is counted at its prefix (`prefix` is true there), not at each"
-              + " item.")
+          "A client that watches a listing is counted once under its prefix (`prefix` is true),"
+              + " not under each item.")
   @Parameter(name = ConfigsResource.PREFIX, in = ParameterIn.QUERY)
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @APIResponse(
       responseCode = "200",
-      description = "A page, in the order of names",
+      description = "A page of results, sorted by name",
       content = @Content(schema = @Schema(implementation = ListenedItems.class)))
   public Uni<Answer> list(@Context RoutingContext context) {
     Query query = Query.of(context, Set.of(ConfigsResource.PREFIX, Query.LIMIT, Query.CURSOR));

@@ -60,7 +60,8 @@ public class LocksResource {
       for (String name : each.keySet()) {
         if (keys.stream().noneMatch(key -> key.name().equals(name))) {
           throw new Problem(
-                  Code.INVALID_FIELD, "the field 'modes' names a lock that the path does not name")
+                  Code.INVALID_FIELD,
+                  "The field 'modes' refers to a lock that is not in the request path.")
               .with("field", "modes." + name);
         }
       }
@@ -84,7 +85,7 @@ public class LocksResource {
       if (mode.equals(SyncJson.READ)) {
         return Claim.SHARED;
       }
-      throw new Problem(Code.INVALID_FIELD, "the field '" + field + "' is 'read' or 'write'")
+      throw new Problem(Code.INVALID_FIELD, "The field '" + field + "' must be 'read' or 'write'.")
           .with("field", field);
     }
   }
@@ -97,7 +98,7 @@ public class LocksResource {
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @Operation(
       operationId = "listLocks",
-      summary = "Lists the locks that are in use or set; long poll")
+      summary = "Lists locks that are in use or configured (supports long polling)")
   public Uni<Answer> list(@Context RoutingContext context) {
     return views.list(context, Kind.LOCK);
   }
@@ -108,14 +109,16 @@ public class LocksResource {
   @Operation(
       operationId = "getLock",
       summary =
-          "Shows who holds a lock, since when and with which token, and who waits for what; long poll, or SSE")
+          "Returns a lock's holders, fencing tokens and waiters (supports long polling and SSE)")
   public Uni<Answer> get(@Context RoutingContext context) {
     return views.show(context, Kind.LOCK);
   }
 
   @PUT
   @Path("/{lock}")
-  @Operation(operationId = "putLock", summary = "Sets a lock's delay after its holder's death")
+  @Operation(
+      operationId = "putLock",
+      summary = "Sets the lock delay that applies after a holder's session expires")
   @RequestBody(
       content =
           @Content(
@@ -133,9 +136,7 @@ public class LocksResource {
 
   @DELETE
   @Path("/{lock}")
-  @Operation(
-      operationId = "deleteLock",
-      summary = "Forgets a lock that nobody uses, and what was set of it")
+  @Operation(operationId = "deleteLock", summary = "Deletes an unused lock and its settings")
   public Uni<Answer> delete(@Context RoutingContext context) {
     return requests.delete(context, Kind.LOCK);
   }
@@ -145,12 +146,13 @@ public class LocksResource {
   @Parameter(name = SyncRequests.STAY, in = ParameterIn.QUERY)
   @Operation(
       operationId = "acquireLock",
-      summary = "Acquires a lock for a session, or several, all or none; waits for it",
+      summary = "Acquires one or more locks atomically for a session, optionally waiting",
       description =
-          "Several names have commas between them: `orders,stock`. At once, or within `Prefer:"
-              + " wait=30`; asking again changes nothing. What is not acquired by then is refused,"
-              + " and the session has left the queue; with `stay=true` it keeps its place, until it"
-              + " asks again, releases, or ends.")
+          "Separate lock names with commas: `orders,stock`. The request is idempotent, and"
+              + " returns immediately unless it has `Prefer: wait=30`. If the locks are not"
+              + " acquired in time, the request fails and the session leaves the queue. With"
+              + " `stay=true` the session keeps its place until it repeats the request,"
+              + " releases the locks or ends.")
   @RequestBody(
       required = false,
       content =
@@ -159,11 +161,11 @@ public class LocksResource {
               schema = @Schema(implementation = LockClaim.class)))
   @APIResponse(
       responseCode = "200",
-      description = "The session holds it",
+      description = "The session holds the locks",
       content = @Content(mediaType = MediaType.APPLICATION_JSON))
   @APIResponse(
       responseCode = "202",
-      description = "The session waits for it",
+      description = "The session is waiting for the locks",
       content = @Content(mediaType = MediaType.APPLICATION_JSON))
   public Uni<Answer> acquire(@Context RoutingContext context) {
     Query query = Query.of(context, Set.of(SyncRequests.STAY));
@@ -178,14 +180,14 @@ public class LocksResource {
   @Path("/{locks}/claims/{session}")
   @Operation(
       operationId = "getLockClaim",
-      summary = "Shows whether a session holds, or waits for, locks")
+      summary = "Returns whether a session holds or is waiting for locks")
   @APIResponse(
       responseCode = "200",
-      description = "The session holds it",
+      description = "The session holds the locks",
       content = @Content(mediaType = MediaType.APPLICATION_JSON))
   @APIResponse(
       responseCode = "202",
-      description = "The session waits for it",
+      description = "The session is waiting for the locks",
       content = @Content(mediaType = MediaType.APPLICATION_JSON))
   public Uni<Answer> claim(@Context RoutingContext context) {
     return requests.standing(context, keys(context), shape(context));
@@ -197,10 +199,10 @@ public class LocksResource {
   @Parameter(name = SyncRequests.FORCE, in = ParameterIn.QUERY)
   @Operation(
       operationId = "releaseLock",
-      summary = "Releases what a session holds, or has it wait no longer; by force, for operators",
+      summary = "Releases a session's locks or cancels its wait. Operators can force this",
       description =
-          "With `force=true` without the session's secret: who and why, `author` and `message`, is"
-              + " kept in the audit records.")
+          "`force=true` does not require the session secret, and records `author` and `message`"
+              + " in the audit log.")
   public Uni<Answer> release(@Context RoutingContext context) {
     return requests.release(context, keys(context));
   }

@@ -55,7 +55,7 @@ public class MetadataResource {
             (name, value) -> {
               if (value == null) {
                 throw new Problem(
-                        Code.INVALID_FIELD, "the field 'labels." + name + "' needs a text")
+                        Code.INVALID_FIELD, "The field 'labels." + name + "' must be a string.")
                     .with("field", "labels." + name);
               }
               all.put(name, value);
@@ -89,7 +89,9 @@ public class MetadataResource {
   }
 
   @GET
-  @Operation(operationId = "getMetadata", summary = "Shows an item's metadata; long-polls")
+  @Operation(
+      operationId = "getMetadata",
+      summary = "Returns an item's metadata (supports long polling)")
   @APIResponse(
       responseCode = "200",
       description = "The metadata",
@@ -118,7 +120,7 @@ public class MetadataResource {
   @Operation(
       operationId = "putMetadata",
       summary = "Replaces an item's owner, description and labels",
-      description = "Makes a release `described` with the same content.")
+      description = "Creates a `described` release with unchanged content.")
   @RequestBody(
       required = true,
       content =
@@ -127,7 +129,7 @@ public class MetadataResource {
               schema = @Schema(implementation = MetadataBody.class)))
   @APIResponse(
       responseCode = "200",
-      description = "It was replaced, or was so already",
+      description = "The metadata was replaced, or already matched",
       content = @Content(schema = @Schema(implementation = ItemWritten.class)))
   @Fenced
   public Uni<Answer> put(@Context RoutingContext context) {

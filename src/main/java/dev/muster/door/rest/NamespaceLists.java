@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public class NamespaceLists {
   static final Set<String> PARAMETERS = Set.of(Query.CONSISTENCY, Query.LIMIT, Query.CURSOR);
   static final String PAGES =
-      "A page ends after looking at 10,000: follow `next`, also of a page that is empty.";
+      "Each page scans at most 10,000 entries. Follow `next` even if a page is empty.";
 
   private final LongPolls polls;
   private final EncodedAnswers encoded;

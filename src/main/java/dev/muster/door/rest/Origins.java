@@ -28,10 +28,10 @@ final class Origins {
     if (byAddress && host != null && !isOfThisMachine(host)) {
       throw new Problem(
               Code.FOREIGN_HOST,
-              "without tokens this node answers only who asks it by its address or as localhost,"
-                  + " not as '"
+              "Host '"
                   + host
-                  + "'; see docs/access.md")
+                  + "' is not allowed. With authentication disabled, use this node's IP address"
+                  + " or localhost. See docs/access.md.")
           .with("header", "Host");
     }
     HttpMethod method = request.method();
@@ -46,8 +46,8 @@ final class Origins {
     if (!own) {
       throw new Problem(
           Code.FOREIGN_ORIGIN,
-          "a page from elsewhere has sent this; a proxy in front of Muster has to leave the header"
-              + " Host as it is, or to send X-Forwarded-Host");
+          "Cross-origin requests are not allowed. A proxy in front of Muster must preserve the"
+              + " Host header or send X-Forwarded-Host.");
     }
   }
 

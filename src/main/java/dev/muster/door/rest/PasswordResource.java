@@ -50,7 +50,7 @@ public class PasswordResource {
   @PUT
   @Operation(
       operationId = "changePassword",
-      summary = "Changes one's own password, and signs one out everywhere else")
+      summary = "Changes the caller's password and ends their other sessions")
   @RequestBody(
       required = true,
       content =
@@ -59,7 +59,7 @@ public class PasswordResource {
               schema = @Schema(implementation = PasswordBody.class)))
   @APIResponse(
       responseCode = "200",
-      description = "It is changed, and the browser signed in anew",
+      description = "The password was changed and the browser has a new session",
       content = @Content(schema = @Schema(implementation = Caller.class)))
   public Uni<Answer> change(@Context RoutingContext context) {
     Query.of(context, Set.of());
@@ -69,11 +69,13 @@ public class PasswordResource {
             body -> {
               if (who.kind() != Identity.Kind.USER) {
                 throw new Problem(
-                    Code.NO_PASSWORD, "only who has signed in as a user has a password to change");
+                    Code.NO_PASSWORD,
+                    "You must be signed in with a username and password to change your"
+                        + " password.");
               }
               if (body.old == null || body.password == null) {
                 String field = body.old == null ? "old" : "password";
-                throw new Problem(Code.MISSING_FIELD, "the field '" + field + "' is missing")
+                throw new Problem(Code.MISSING_FIELD, "The field '" + field + "' is required.")
                     .with("field", field);
               }
               String password = body.password;

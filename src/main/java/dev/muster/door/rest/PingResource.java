@@ -20,8 +20,8 @@ public class PingResource {
   @GET
   @Produces(MediaType.APPLICATION_JSON)
   @io.smallrye.common.annotation.NonBlocking
-  @Operation(operationId = "ping", summary = "Says that the API answers")
-  @APIResponse(responseCode = "200", description = "It does")
+  @Operation(operationId = "ping", summary = "Checks that the API is reachable")
+  @APIResponse(responseCode = "200", description = "The API is reachable")
   public Pong ping() {
     return PONG;
   }

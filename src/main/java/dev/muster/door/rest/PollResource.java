@@ -57,12 +57,13 @@ public class PollResource {
   @POST
   @Operation(
       operationId = "pollConfigs",
-      summary = "Tells which of many items are something else than what the client has; waits",
+      summary = "Polls multiple items for changes",
       description =
-          "With `Prefer: wait=30`, as soon as one is; with an empty `changed` when the time is up."
-              + " An item that does not exist has the revision 0, also in a namespace that does"
-              + " not. Send back `revision` of the last answer, and no node shows an older state."
-              + " `more`: not all were told; poll again at once with what was.")
+          "With `Prefer: wait=30`, returns as soon as an item changes, or with an empty"
+              + " `changed` on timeout. A missing item has revision 0, even if its namespace is"
+              + " missing too. Send the `revision` of the previous response so that no node"
+              + " returns older state. If `more` is true, the response is partial: poll again"
+              + " immediately with the updated revisions.")
   @RequestBody(
       required = true,
       content =
@@ -71,7 +72,7 @@ public class PollResource {
               schema = @Schema(implementation = PollBody.class)))
   @APIResponse(
       responseCode = "200",
-      description = "What is something else",
+      description = "The items that changed",
       content =
           @Content(
               mediaType = MediaType.APPLICATION_JSON,
@@ -99,7 +100,7 @@ public class PollResource {
   private Watchlist watchlist(RoutingContext context, @Nullable List<@Nullable Known> items) {
     if (items == null || items.isEmpty()) {
       throw new Problem(
-              Code.MISSING_FIELD, "the field 'items' is needed: the items to poll, one or more")
+              Code.MISSING_FIELD, "The field 'items' must list at least one item to poll.")
           .with("field", "items");
     }
     Limits.atMost("poll.items", items.size(), Watchlist.ITEMS_MAX, "items");
@@ -108,11 +109,11 @@ public class PollResource {
       String field = "items[" + i + "]";
       Known item = items.get(i);
       if (item == null) {
-        throw Bodies.invalid(field, "needs an object");
+        throw Bodies.invalid(field, "must be an object");
       }
       if (known.put(path(context, field, item), item.has()) != null) {
         throw Bodies.invalid(
-            field, "names '" + item.name + "' of '" + item.namespace + "' a second time");
+            field, "repeats item '" + item.name + "' of namespace '" + item.namespace + "'");
       }
     }
     return Watchlist.of(known);
@@ -121,16 +122,13 @@ public class PollResource {
   private Path path(RoutingContext context, String field, Known item) {
     if (item.namespace == null || item.name == null) {
       String missing = field + (item.namespace == null ? ".namespace" : ".name");
-      throw new Problem(Code.MISSING_FIELD, "the field '" + missing + "' is needed")
+      throw new Problem(Code.MISSING_FIELD, "The field '" + missing + "' is required.")
           .with("field", missing);
     }
     if (!Namespaces.isName(item.namespace)) {
       throw new Problem(
               Code.INVALID_NAME,
-              "the field '"
-                  + field
-                  + ".namespace': the name of a namespace is "
-                  + Namespaces.NAME_RULE)
+              "The field '" + field + ".namespace' must be " + Namespaces.NAME_RULE + ".")
           .with("field", field + ".namespace");
     }
     demandRevision(field + ".revision", item.has());
@@ -141,7 +139,7 @@ public class PollResource {
 
   private static void demandRevision(String field, long revision) {
     if (revision < 0) {
-      throw Bodies.invalid(field, "needs a revision: a whole number from 0 on");
+      throw Bodies.invalid(field, "must be a revision (a non-negative integer)");
     }
   }
 }

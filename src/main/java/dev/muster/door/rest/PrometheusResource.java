@@ -46,23 +46,23 @@ public class PrometheusResource {
   @Parameter(
       name = NAMESPACE,
       in = ParameterIn.QUERY,
-      description = "The instances of this one only",
+      description = "Filters by namespace",
       schema = @Schema(type = SchemaType.STRING))
   @Parameter(
       name = SERVICE,
       in = ParameterIn.QUERY,
-      description = "The instances of this one only; goes with `namespace`",
+      description = "Filters by service. Requires `namespace`",
       schema = @Schema(type = SchemaType.STRING))
   @Operation(
       operationId = "prometheusTargets",
-      summary = "Lists instances as Prometheus' http_sd wants its targets; long-polls")
+      summary = "Lists instances as Prometheus http_sd targets (supports long polling)")
   public Uni<Answer> list(@Context RoutingContext context) {
     Query query = Query.of(context, PARAMETERS);
     Selection selection = SelectionQuery.of(query);
     String namespace = query.text(NAMESPACE);
     String service = query.text(SERVICE);
     if (service != null && namespace == null) {
-      throw Query.invalid(SERVICE, "goes with '" + NAMESPACE + "': each has services of its own");
+      throw Query.invalid(SERVICE, "requires '" + NAMESPACE + "'");
     }
     Path path =
         namespace == null
@@ -141,12 +141,13 @@ public class PrometheusResource {
     private static Problem tooLarge(String limit, int max, String unit) {
       return new Problem(
               Code.LIMIT_EXCEEDED,
-              "the list would take more than "
+              "The target list would exceed "
                   + max
                   + " "
                   + unit
-                  + "; ask for it in parts, by 'namespace' and 'service'"
-                  + (unit.equals("bytes") ? ", 'tag' or 'where'" : ""))
+                  + ". Filter it by 'namespace' and 'service'"
+                  + (unit.equals("bytes") ? ", 'tag' or 'where'" : "")
+                  + ".")
           .with("limit", limit)
           .with("max", max);
     }

@@ -30,7 +30,9 @@ public class ProtectionResource {
   @DELETE
   @Operation(
       operationId = "endProtection",
-      summary = "Ends the protection of a service: who is silent is gone after its grace")
+      summary =
+          "Ends a service's mass-failure protection, so unresponsive instances are removed"
+              + " after their grace period")
   public Uni<Answer> end(@Context RoutingContext context) {
     Query.of(context, Set.of());
     RequestPath path = RequestPath.of(context);

@@ -76,10 +76,10 @@ public class QueuesResource {
   @GET
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
-  @Operation(operationId = "listQueues", summary = "Lists the queues that have items; long poll")
+  @Operation(operationId = "listQueues", summary = "Lists non-empty queues (supports long polling)")
   @APIResponse(
       responseCode = "200",
-      description = "A page, in the order of names",
+      description = "A page of results, sorted by name",
       content = @Content(schema = @Schema(implementation = QueuePage.class)))
   public Uni<Answer> list(@Context RoutingContext context) {
     return requests.list(
@@ -98,10 +98,10 @@ public class QueuesResource {
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @Operation(
       operationId = "getQueue",
-      summary = "Shows the items of a queue, the oldest first, and who holds them; long poll")
+      summary = "Lists a queue's items and their holders, oldest first (supports long polling)")
   @APIResponse(
       responseCode = "200",
-      description = "A page of its items, without their contents",
+      description = "A page of items, without their content",
       content = @Content(schema = @Schema(implementation = QueueShown.class)))
   public Uni<Answer> get(@Context RoutingContext context) {
     Place place = RecipeRequests.place(context, Queues::place);
@@ -172,7 +172,7 @@ public class QueuesResource {
 
   @POST
   @Path("/{queue}/items")
-  @Operation(operationId = "addItem", summary = "Adds an item to a queue, behind all others")
+  @Operation(operationId = "addItem", summary = "Appends an item to a queue")
   @RequestBody(
       required = true,
       content =
@@ -181,7 +181,7 @@ public class QueuesResource {
               schema = @Schema(type = SchemaType.STRING, format = "binary")))
   @APIResponse(
       responseCode = "201",
-      description = "It is in the queue; ids grow",
+      description = "The item was added. Item ids are increasing",
       content = @Content(schema = @Schema(implementation = ItemAdded.class)))
   @Fenced
   public Uni<Answer> add(@Context RoutingContext context) {
@@ -227,14 +227,16 @@ public class QueuesResource {
   @Path("/{queue}/consumers/{session}")
   @Operation(
       operationId = "takeItem",
-      summary = "Gives a session the oldest item that nobody holds; waits for one if asked to",
+      summary = "Claims the oldest unclaimed item for a session, optionally waiting for one",
       description =
-          "Asked again before the item is acknowledged, it gives the same item with the same token:"
-              + " a lost answer loses nothing. With `Prefer: wait=30` it waits for an item; those who"
-              + " wait are served in no particular order. If there is none: 404 `queue-empty`.")
+          "Until the item is acknowledged, repeating the request returns the same item and"
+              + " token, so it is safe to retry. With `Prefer: wait=30` the request waits for"
+              + " an item; waiters are served in no particular order. Returns 404 `queue-empty`"
+              + " if no item is available.")
   @APIResponse(
       responseCode = "200",
-      description = "The session holds it, until it acknowledges it, puts it back or ends",
+      description =
+          "The session holds the item until it is acknowledged or requeued, or the session ends",
       content = @Content(schema = @Schema(implementation = ItemTaken.class)))
   public Uni<Answer> take(@Context RoutingContext context) {
     Query.of(context, Set.of());
@@ -265,26 +267,26 @@ public class QueuesResource {
       name = TOKEN,
       in = ParameterIn.QUERY,
       required = true,
-      description = "What the item was given with",
+      description = "The token returned with the item",
       schema = @Schema(type = SchemaType.INTEGER, format = "int64"))
   @Parameter(
       name = REQUEUE,
       in = ParameterIn.QUERY,
-      description = "Puts it back to its place instead",
+      description = "Returns the item to its original position instead of removing it",
       schema = @Schema(type = SchemaType.BOOLEAN))
   @Operation(
       operationId = "acknowledgeItem",
-      summary = "Removes the item that a session holds, or puts it back")
+      summary = "Acknowledges or requeues the item that a session holds")
   @APIResponse(
       responseCode = "200",
-      description = "The session holds it no more",
+      description = "The item was removed or requeued",
       content = @Content(schema = @Schema(implementation = ItemReturned.class)))
   public Uni<Answer> acknowledge(@Context RoutingContext context) {
     Query query = Query.of(context, Set.of(TOKEN, REQUEUE));
     Place place = RecipeRequests.place(context, Queues::place);
     long token = query.number(TOKEN, -1, 0, Long.MAX_VALUE);
     if (token < 0) {
-      throw Query.invalid(TOKEN, "is missing: the one that the item was given with");
+      throw Query.invalid(TOKEN, "is required. Send the token returned with the item");
     }
     boolean requeue = query.flag(REQUEUE);
     return requests

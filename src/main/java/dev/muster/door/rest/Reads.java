@@ -52,7 +52,7 @@ public class Reads {
                       state.revision() >= wanted
                           ? Uni.createFrom().item(state)
                           : atLeast(context, wanted));
-      default -> throw Query.invalid(Query.CONSISTENCY, "is local or linearizable");
+      default -> throw Query.invalid(Query.CONSISTENCY, "must be local or linearizable");
     };
   }
 
@@ -67,8 +67,8 @@ public class Reads {
     }
     return new Problem(
             Code.UNAVAILABLE,
-            "a linearizable read needs a majority of the members, and this node reaches none now;"
-                + " consistency=local answers with what this node has")
+            "A linearizable read requires a quorum, which this node cannot reach. Use"
+                + " consistency=local to read possibly stale data.")
         .header("Retry-After", "1");
   }
 
@@ -120,10 +120,11 @@ public class Reads {
   private Problem notReached(long revision) {
     return new Problem(
             Code.REVISION_NOT_REACHED,
-            "this node has not reached revision "
+            "This node has not reached revision "
                 + revision
                 + "; it is at "
-                + ledger.local().revision())
+                + ledger.local().revision()
+                + ".")
         .with("wanted", revision)
         .with("actual", ledger.local().revision())
         .header("Retry-After", "1");

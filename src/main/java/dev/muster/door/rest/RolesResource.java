@@ -54,10 +54,11 @@ public class RolesResource {
   public record RoleGrant(@Nullable List<@Nullable String> verbs, @Nullable String on) {
     Grant grant(String field) {
       if (on == null) {
-        throw Bodies.invalid(field + ".on", "needs an address, such as /namespaces/shop");
+        throw Bodies.invalid(
+            field + ".on", "must be a resource address, for example /namespaces/shop");
       }
       if (verbs == null || verbs.isEmpty()) {
-        throw Bodies.invalid(field + ".verbs", "needs one or more of " + Verb.known());
+        throw Bodies.invalid(field + ".verbs", "must contain at least one of " + Verb.known());
       }
       List<Verb> known =
           verbs.stream()
@@ -67,7 +68,7 @@ public class RolesResource {
                           .orElseThrow(
                               () ->
                                   Bodies.invalid(
-                                      field + ".verbs", "has others than " + Verb.known())))
+                                      field + ".verbs", "must contain only " + Verb.known())))
               .toList();
       return Grant.of(known, Address.parse(on));
     }
@@ -115,7 +116,7 @@ public class RolesResource {
   @Operation(operationId = "listRoles", summary = "Lists the roles")
   @APIResponse(
       responseCode = "200",
-      description = "All of them, the built-in ones first",
+      description = "All roles, built-in roles first",
       content = @Content(schema = @Schema(implementation = RoleList.class)))
   public Uni<Answer> list(@Context RoutingContext context) {
     Query query = Query.of(context, Set.of(Query.CONSISTENCY));
@@ -133,7 +134,7 @@ public class RolesResource {
 
   @GET
   @Path("/{role}")
-  @Operation(operationId = "getRole", summary = "Shows a role")
+  @Operation(operationId = "getRole", summary = "Returns a role")
   @APIResponse(
       responseCode = "200",
       description = "The role",
@@ -179,7 +180,7 @@ public class RolesResource {
 
   @PUT
   @Path("/{role}")
-  @Operation(operationId = "putRole", summary = "Creates a role, or says anew what it gives")
+  @Operation(operationId = "putRole", summary = "Creates or replaces a role")
   @RequestBody(
       required = true,
       content =
@@ -188,11 +189,11 @@ public class RolesResource {
               schema = @Schema(implementation = RoleBody.class)))
   @APIResponse(
       responseCode = "200",
-      description = "It existed",
+      description = "The role was updated",
       content = @Content(schema = @Schema(implementation = KnownRole.class)))
   @APIResponse(
       responseCode = "201",
-      description = "It was created",
+      description = "The role was created",
       content = @Content(schema = @Schema(implementation = KnownRole.class)))
   public Uni<Answer> put(@Context RoutingContext context) {
     Query.of(context, Set.of());
@@ -236,7 +237,9 @@ public class RolesResource {
 
   @DELETE
   @Path("/{role}")
-  @Operation(operationId = "deleteRole", summary = "Deletes a role that no token and no user has")
+  @Operation(
+      operationId = "deleteRole",
+      summary = "Deletes a role that is not assigned to any token or user")
   public Uni<Answer> delete(@Context RoutingContext context) {
     Query.of(context, Set.of());
     String name = RequestPath.of(context).segment(NAME);

@@ -50,15 +50,15 @@ final class SelectionQuery {
     if (client.length() > CLIENT_LENGTH_MAX || client.isEmpty() != (subset == 0)) {
       throw Query.invalid(
           CLIENT,
-          "goes with '"
+          "must be sent together with '"
               + SUBSET
-              + "': a name of the consumer, of 1 to "
+              + "' and be a consumer name of 1 to "
               + CLIENT_LENGTH_MAX
-              + " characters, which its subset depends on");
+              + " characters");
     }
     int spillBelow = number(query, SPILL_BELOW, RestLimits.PAGE_ITEMS_MAX);
     if (spillBelow > 0 && near == null) {
-      throw Query.invalid(SPILL_BELOW, "goes with '" + ZONE + "' or '" + REGION + "'");
+      throw Query.invalid(SPILL_BELOW, "requires '" + ZONE + "' or '" + REGION + "'");
     }
     return new Selection(
         worst(query, worst),
@@ -80,7 +80,8 @@ final class SelectionQuery {
     if (worst == null || worst == Health.CRITICAL) {
       throw Query.invalid(
           HEALTH,
-          "is 'passing', or 'warning' for those that pass with a warning too; left out for all");
+          "must be 'passing', or 'warning' to include instances with a warning. Omit it to list"
+              + " all instances");
     }
     return worst;
   }
@@ -93,7 +94,10 @@ final class SelectionQuery {
     SortedSet<String> wanted = new TreeSet<>(Arrays.asList(tags.split(",", -1)));
     if (wanted.contains("") || wanted.size() > DiscoveryLimits.TAGS_MAX) {
       throw Query.invalid(
-          TAG, "is a tag, or several joined by commas that must all be there: v2,canary");
+          TAG,
+          "must be a comma-separated list of at most "
+              + DiscoveryLimits.TAGS_MAX
+              + " tags, for example v2,canary");
     }
     return wanted;
   }
@@ -102,14 +106,14 @@ final class SelectionQuery {
     try {
       return Selector.parse(query.text(WHERE, ""));
     } catch (SelectorException invalid) {
-      throw Query.invalid(WHERE, "is no selector: " + invalid.getMessage());
+      throw Query.invalid(WHERE, "is not a valid selector: " + invalid.getMessage());
     }
   }
 
   private static @Nullable String port(Query query) {
     String port = query.text(PORT);
     if (port != null && port.isEmpty()) {
-      throw Query.invalid(PORT, "is the name of a port, such as grpc");
+      throw Query.invalid(PORT, "must be a port name, for example grpc");
     }
     return port;
   }
@@ -118,7 +122,7 @@ final class SelectionQuery {
     String zone = query.text(ZONE);
     String region = query.text(REGION);
     if ((zone != null && zone.isEmpty()) || (region != null && region.isEmpty())) {
-      throw Query.invalid(zone == null ? REGION : ZONE, "is where the consumer is, not empty");
+      throw Query.invalid(zone == null ? REGION : ZONE, "must not be empty");
     }
     return zone == null && region == null ? null : new Selection.Place(zone, region);
   }

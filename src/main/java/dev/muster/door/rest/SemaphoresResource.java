@@ -56,7 +56,7 @@ public class SemaphoresResource {
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @Operation(
       operationId = "listSemaphores",
-      summary = "Lists the semaphores that are in use or set; long poll")
+      summary = "Lists semaphores that are in use or configured (supports long polling)")
   public Uni<Answer> list(@Context RoutingContext context) {
     return views.list(context, Kind.SEMAPHORE);
   }
@@ -66,14 +66,14 @@ public class SemaphoresResource {
   @Parameter(name = Query.FROM, in = ParameterIn.QUERY)
   @Operation(
       operationId = "getSemaphore",
-      summary = "Shows who holds permits of a semaphore and who waits for some; long poll, or SSE")
+      summary = "Returns a semaphore's holders and waiters (supports long polling and SSE)")
   public Uni<Answer> get(@Context RoutingContext context) {
     return views.show(context, Kind.SEMAPHORE);
   }
 
   @PUT
   @Path("/{semaphore}")
-  @Operation(operationId = "putSemaphore", summary = "Sets how many permits a semaphore has")
+  @Operation(operationId = "putSemaphore", summary = "Sets a semaphore's number of permits")
   @RequestBody(
       content =
           @Content(
@@ -86,7 +86,7 @@ public class SemaphoresResource {
         .flatMap(
             body -> {
               if (body.permits() == null) {
-                throw InstanceBody.missing("permits", "how many there are, from 1 on");
+                throw InstanceBody.missing("permits", "the number of permits, at least 1");
               }
               return requests.configure(
                   context, key, SyncRequests.settings(body.permits(), body.lockDelaySeconds()));
@@ -97,7 +97,7 @@ public class SemaphoresResource {
   @Path("/{semaphore}")
   @Operation(
       operationId = "deleteSemaphore",
-      summary = "Forgets a semaphore that nobody uses, and what was set of it")
+      summary = "Deletes an unused semaphore and its settings")
   public Uni<Answer> delete(@Context RoutingContext context) {
     return requests.delete(context, Kind.SEMAPHORE);
   }
@@ -107,8 +107,8 @@ public class SemaphoresResource {
   @Parameter(name = SyncRequests.STAY, in = ParameterIn.QUERY)
   @Operation(
       operationId = "acquirePermits",
-      summary = "Acquires permits of a semaphore for a session; waits for them",
-      description = "As locks are acquired; one permit unless the body says how many.")
+      summary = "Acquires semaphore permits for a session, optionally waiting",
+      description = "Works like acquiring a lock. The body sets the number of permits (default 1).")
   @RequestBody(
       required = false,
       content =
@@ -117,11 +117,11 @@ public class SemaphoresResource {
               schema = @Schema(implementation = SemaphoreClaim.class)))
   @APIResponse(
       responseCode = "200",
-      description = "The session holds it",
+      description = "The session holds the permits",
       content = @Content(mediaType = MediaType.APPLICATION_JSON))
   @APIResponse(
       responseCode = "202",
-      description = "The session waits for it",
+      description = "The session is waiting for the permits",
       content = @Content(mediaType = MediaType.APPLICATION_JSON))
   public Uni<Answer> acquire(@Context RoutingContext context) {
     Query query = Query.of(context, Set.of(SyncRequests.STAY));
@@ -145,14 +145,14 @@ public class SemaphoresResource {
   @Path("/{semaphore}/claims/{session}")
   @Operation(
       operationId = "getPermits",
-      summary = "Shows whether a session holds, or waits for, permits")
+      summary = "Returns whether a session holds or is waiting for permits")
   @APIResponse(
       responseCode = "200",
-      description = "The session holds it",
+      description = "The session holds the permits",
       content = @Content(mediaType = MediaType.APPLICATION_JSON))
   @APIResponse(
       responseCode = "202",
-      description = "The session waits for it",
+      description = "The session is waiting for the permits",
       content = @Content(mediaType = MediaType.APPLICATION_JSON))
   public Uni<Answer> claim(@Context RoutingContext context) {
     SyncKey key = SyncRequests.key(context, Kind.SEMAPHORE);
@@ -165,8 +165,7 @@ public class SemaphoresResource {
   @Parameter(name = SyncRequests.FORCE, in = ParameterIn.QUERY)
   @Operation(
       operationId = "releasePermits",
-      summary =
-          "Releases the permits of a session, or has it wait no longer; by force, for operators")
+      summary = "Releases a session's permits or cancels its wait. Operators can force this")
   public Uni<Answer> release(@Context RoutingContext context) {
     return requests.release(context, List.of(SyncRequests.key(context, Kind.SEMAPHORE)));
   }

@@ -16,9 +16,9 @@ final class SessionSecrets {
     if (secret == null) {
       throw new Problem(
               Code.INVALID_SECRET,
-              "the header "
+              "The "
                   + HEADER
-                  + " is missing; it carries the secret that was shown when the session was opened")
+                  + " header is missing. Send the secret returned when the session was opened.")
           .with("header", HEADER);
     }
     return secret;
@@ -31,7 +31,7 @@ final class SessionSecrets {
             () ->
                 new Problem(
                     Code.UNKNOWN_SESSION,
-                    "a session's id is 1 to 16 hexadecimal digits in lower case, as it was given"
-                        + " when the session was opened"));
+                    "A session id must be 1 to 16 lowercase hexadecimal digits, as returned"
+                        + " when the session was opened."));
   }
 }

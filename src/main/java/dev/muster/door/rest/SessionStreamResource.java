@@ -32,7 +32,7 @@ public class SessionStreamResource {
   @Parameter(name = LeaseStreams.ON_CLOSE, in = ParameterIn.QUERY)
   @Operation(
       operationId = "streamSession",
-      summary = "Keeps a session alive for as long as the stream is open; SSE")
+      summary = "Keeps a session alive while the SSE stream is open")
   public Uni<Answer> stream(@Context RoutingContext context) {
     boolean ends = LeaseStreams.endsOnClose(context);
     long id = SessionSecrets.id(RequestPath.of(context).segment(ID));

@@ -60,7 +60,9 @@ public class SessionsResource {
   public record Opening(@Nullable Long ttlSeconds, @Nullable String owner) {}
 
   @POST
-  @Operation(operationId = "openSession", summary = "Opens a session; its secret is shown once")
+  @Operation(
+      operationId = "openSession",
+      summary = "Opens a session. Its secret is returned only once")
   @RequestBody(
       required = false,
       content =
@@ -69,7 +71,7 @@ public class SessionsResource {
               schema = @Schema(implementation = Opening.class)))
   @APIResponse(
       responseCode = "201",
-      description = "It is open; with its id and secret",
+      description = "The new session's id and secret",
       content = @Content(mediaType = MediaType.APPLICATION_JSON))
   public Uni<Answer> open(@Context RoutingContext context) {
     Query.of(context, Set.of());
@@ -104,7 +106,7 @@ public class SessionsResource {
   @GET
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
-  @Operation(operationId = "listSessions", summary = "Lists the sessions, by id")
+  @Operation(operationId = "listSessions", summary = "Lists sessions, sorted by id")
   public Uni<Answer> list(@Context RoutingContext context) {
     Query query = Query.of(context, Set.of(Query.CONSISTENCY, Query.LIMIT, Query.CURSOR));
     int limit = query.limit();
@@ -149,7 +151,7 @@ public class SessionsResource {
 
   @GET
   @Path("/{id}")
-  @Operation(operationId = "getSession", summary = "Shows a session and the nodes it owns")
+  @Operation(operationId = "getSession", summary = "Returns a session and the nodes it owns")
   public Uni<Answer> get(@Context RoutingContext context) {
     Query query = Query.of(context, Set.of(Query.CONSISTENCY));
     long id = id(context);
@@ -161,7 +163,7 @@ public class SessionsResource {
               if (session == null) {
                 throw new Problem(
                     Code.UNKNOWN_SESSION,
-                    "session " + SessionId.format(id) + " does not exist or has ended");
+                    "Session " + SessionId.format(id) + " does not exist or has ended.");
               }
               Map<String, Object> body = describe(session);
               body.put(
@@ -176,7 +178,7 @@ public class SessionsResource {
 
   @PUT
   @Path("/{id}")
-  @Operation(operationId = "keepSession", summary = "Keeps a session alive for another ttl")
+  @Operation(operationId = "keepSession", summary = "Renews a session's TTL")
   public Uni<Answer> keep(@Context RoutingContext context) {
     Query.of(context, Set.of());
     long id = id(context);
@@ -194,7 +196,9 @@ public class SessionsResource {
 
   @DELETE
   @Path("/{id}")
-  @Operation(operationId = "closeSession", summary = "Ends a session and deletes what it owns")
+  @Operation(
+      operationId = "closeSession",
+      summary = "Ends a session and deletes its ephemeral nodes")
   public Uni<Answer> close(@Context RoutingContext context) {
     Query.of(context, Set.of());
     long id = id(context);

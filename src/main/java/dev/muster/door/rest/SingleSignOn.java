@@ -143,7 +143,7 @@ public class SingleSignOn {
   Uni<Answer> signOn(RoutingContext context) {
     if (!enabled) {
       throw new Problem(
-          Code.NOT_FOUND, "this node knows no provider to sign on with; see docs/access.md");
+          Code.NOT_FOUND, "Single sign-on is not configured on this node. See docs/access.md.");
     }
     return provider
         .authenticate(context, identities)
@@ -166,7 +166,8 @@ public class SingleSignOn {
               if (challenge.status != 302) {
                 throw new Problem(
                     Code.INVALID_TOKEN,
-                    "the browser has not kept what it needs to come back: begin again");
+                    "The browser did not return the sign-on state cookie. Start the sign-on"
+                        + " again.");
               }
               Answer answer = Answer.of(302).withHeader("Cache-Control", "no-store");
               for (var header : challenge.getHeaders().entrySet()) {
@@ -198,14 +199,14 @@ public class SingleSignOn {
     if (failure instanceof Problem problem) {
       return problem;
     }
-    LOG.debug("Single sign-on", failure);
+    LOG.debug("Single sign-on failed", failure);
     if (!(failure instanceof AuthenticationException)) {
       return new Problem(
               Code.UNAVAILABLE,
-              "the provider of single sign-on does not answer, or not as it should")
+              "The identity provider is unreachable or returned an invalid response.")
           .header("Retry-After", "1");
     }
-    return offer(new Problem(Code.INVALID_TOKEN, "the sign-on is not valid: " + why(failure)))
+    return offer(new Problem(Code.INVALID_TOKEN, "Single sign-on failed. " + why(failure)))
         .header("WWW-Authenticate", Admission.CHALLENGE);
   }
 
@@ -213,16 +214,16 @@ public class SingleSignOn {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof InvalidJwtException invalid) {
         return invalid.hasErrorCode(ErrorCodes.EXPIRED)
-            ? "it has expired"
+            ? "The token has expired."
             : invalid.hasErrorCode(ErrorCodes.AUDIENCE_INVALID)
                     || invalid.hasErrorCode(ErrorCodes.AUDIENCE_MISSING)
-                ? "it is for others (aud), not for Muster"
+                ? "The token's audience (aud) does not include Muster."
                 : invalid.hasErrorCode(ErrorCodes.ISSUER_INVALID)
                         || invalid.hasErrorCode(ErrorCodes.ISSUER_MISSING)
-                    ? "it is of another provider (iss)"
-                    : "the provider has not signed it";
+                    ? "The token's issuer (iss) is not the configured provider."
+                    : "The token is not signed by the provider.";
       }
     }
-    return "sign on again";
+    return "Sign in again.";
   }
 }

@@ -48,7 +48,7 @@ public class SubscribersResource {
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Operation(
       operationId = "listSubscribers",
-      summary = "Lists who follows a service, on all nodes, with what each has; the oldest first")
+      summary = "Lists a service's subscribers on all nodes with their revisions, oldest first")
   public Uni<Answer> list(@Context RoutingContext context) {
     Query query = Query.of(context, Set.of(Query.LIMIT));
     int limit = query.limit();
@@ -75,7 +75,7 @@ public class SubscribersResource {
   @Path("/{subscriber}")
   @Operation(
       operationId = "confirmSubscription",
-      summary = "Says which revision a client has taken over in all its views of a service")
+      summary = "Confirms the revision that a client has applied to all its views of a service")
   @RequestBody(
       required = true,
       content =
@@ -87,7 +87,7 @@ public class SubscribersResource {
     dev.muster.core.Path path = path(context);
     String client = RequestPath.of(context).segment(CLIENT);
     if (!Identity.isName(client)) {
-      throw new Problem(Code.INVALID_NAME, "the name of a client is " + Identity.NAME_RULE)
+      throw new Problem(Code.INVALID_NAME, "A client name must be " + Identity.NAME_RULE + ".")
           .with("field", "client");
     }
     return Bodies.json(context, ConfirmationBody.class)
@@ -104,12 +104,13 @@ public class SubscribersResource {
     Long revision = body.revision();
     if (revision == null) {
       throw new Problem(
-              Code.MISSING_FIELD, "the field 'revision' is missing: the one that the client has")
+              Code.MISSING_FIELD,
+              "The field 'revision' is required. Send the revision that the client has"
+                  + " applied.")
           .with("field", "revision");
     }
     if (revision < 0) {
-      throw new Problem(
-              Code.INVALID_FIELD, "the field 'revision' is a revision: a whole number from 0 on")
+      throw new Problem(Code.INVALID_FIELD, "The field 'revision' must be a non-negative integer.")
           .with("field", "revision");
     }
     return revision;
@@ -119,25 +120,28 @@ public class SubscribersResource {
     if (outcome == Confirmation.AHEAD) {
       throw new Problem(
               Code.INVALID_FIELD,
-              "the field 'revision' is one that the client has been told: the newest is "
-                  + ledger.local().revision())
+              "The field 'revision' must be a revision that the client received. The"
+                  + " latest is "
+                  + ledger.local().revision()
+                  + ".")
           .with("field", "revision");
     }
     if (outcome == Confirmation.UNSURE) {
       throw new UnavailableException(
           UnavailableException.Outcome.UNKNOWN,
-          "no node that answered knows client '"
+          "Client '"
               + client
-              + "', and some did not answer in time: confirm again");
+              + "' was not found, but some nodes did not respond in time. Send the confirmation"
+              + " again.");
     }
     if (outcome == Confirmation.UNKNOWN) {
       throw new Problem(
           Code.UNKNOWN_SUBSCRIBER,
-          "no client '"
+          "Client '"
               + client
-              + "' follows this service now: send the header "
+              + "' is not subscribed to this service. Send the "
               + Subscriptions.CLIENT
-              + " with the stream");
+              + " header when opening the stream.");
     }
     return Answer.of(200, ledger.local()).withJson(Map.of("client", client, "confirmed", revision));
   }

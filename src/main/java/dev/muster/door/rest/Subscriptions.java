@@ -90,7 +90,7 @@ public class Subscriptions {
     if (client != null && !Identity.isName(client)) {
       throw new Problem(
               Code.INVALID_HEADER,
-              "the header " + CLIENT + " is the name of a client: " + Identity.NAME_RULE)
+              "The " + CLIENT + " header must be a client name: " + Identity.NAME_RULE + ".")
           .with("header", CLIENT);
     }
     return client;

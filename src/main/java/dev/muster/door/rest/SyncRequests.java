@@ -82,7 +82,7 @@ public class SyncRequests {
     for (String name : path.segment(NAME).split(",", -1)) {
       if (!keys.add(new SyncKey(namespace, kind, name))) {
         throw new Problem(
-            Code.INVALID_NAME, "the " + kind.text() + " '" + name + "' is named twice");
+            Code.INVALID_NAME, "The " + kind.text() + " '" + name + "' is listed more than once.");
       }
     }
     return keys;
@@ -208,8 +208,8 @@ public class SyncRequests {
         return CompletableFuture.failedFuture(
             new UnavailableException(
                 UnavailableException.Outcome.UNKNOWN,
-                "this node is about to stop; the session keeps its place in the queue: ask another"
-                    + " node, or release"));
+                "This node is shutting down. The session keeps its place in the queue. Retry on"
+                    + " another node or release the claim."));
       }
     } catch (RuntimeException gone) {
       // A fresh look tells why.
@@ -251,7 +251,7 @@ public class SyncRequests {
     } else {
       if (query.text(ConfigProblems.AUTHOR) != null || query.text(ConfigProblems.MESSAGE) != null) {
         throw Query.invalid(
-            ConfigProblems.AUTHOR, "and 'message' are kept of what is forced; give 'force=true'");
+            ConfigProblems.AUTHOR, "and the parameter 'message' require 'force=true'");
       }
       String secret = SessionSecrets.of(context);
       released =

@@ -101,7 +101,8 @@ public class SyncViews {
     Synchronizer sync = Synchronizer.of(state, key);
     if (!sync.isDefined()) {
       throw new Problem(
-          Code.UNKNOWN_SEMAPHORE, key + " does not exist: set first how many permits it has");
+          Code.UNKNOWN_SEMAPHORE,
+          "The " + key + " does not exist. Create it by setting its number of permits.");
     }
     return sync;
   }

@@ -53,7 +53,7 @@ public class Throttle {
         rate,
         each ->
             Counter.builder("muster.requests.limited")
-                .description("Requests refused because there were too many; the log says whose")
+                .description("Requests rejected by a rate limit; the log identifies the callers")
                 .tag("limit", each.text())
                 .register(meters));
   }
@@ -113,9 +113,9 @@ public class Throttle {
     tell(rate, whose, name, perSecond);
     throw new Problem(
             Code.TOO_MANY_REQUESTS,
-            "'%s' asks this node for too much: %d %s a second are allowed for long; send fewer, or"
+            "'%s' exceeded this node's rate limit of %d %s per second. Send fewer requests or"
                     .formatted(name, perSecond, rate.text())
-                + " raise it under /cluster/settings")
+                + " raise the limit at /api/v1/cluster/settings.")
         .with("limit", rate.text())
         .with("max", perSecond)
         .header("Retry-After", Long.toString(1 + TimeUnit.NANOSECONDS.toSeconds(waitNanos)));
@@ -132,6 +132,6 @@ public class Throttle {
       toldMillis.clear();
     }
     toldMillis.put(key, now);
-    LOG.warnf("'%s' is limited: more than %d %s a second", name, perSecond, rate.text());
+    LOG.warnf("'%s' exceeded the rate limit of %d %s per second", name, perSecond, rate.text());
   }
 }

@@ -73,12 +73,12 @@ public class TokensResource {
   public record TokenPage(List<KnownToken> tokens, @Nullable String next) {}
 
   @GET
-  @Operation(operationId = "listTokens", summary = "Lists tokens, by name; not what proves them")
+  @Operation(operationId = "listTokens", summary = "Lists tokens by name, without their secrets")
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @APIResponse(
       responseCode = "200",
-      description = "A page",
+      description = "A page of tokens",
       content = @Content(schema = @Schema(implementation = TokenPage.class)))
   public Uni<Answer> list(@Context RoutingContext context) {
     Query query = Query.of(context, Set.of(Query.CONSISTENCY, Query.LIMIT, Query.CURSOR));
@@ -106,16 +106,17 @@ public class TokensResource {
       @Nullable Long expiresInSeconds) {
     Tokens.Wish wish() {
       if (name == null) {
-        throw missing("name", "others know it by it");
+        throw missing("name", "a name that identifies the token");
       }
       if (roles == null || roles.contains(null)) {
-        throw missing("roles", "a list of names of roles, such as [\"reader\"]");
+        throw missing("roles", "a list of role names, for example [\"reader\"]");
       }
       return new Tokens.Wish(name, List.copyOf(roles), expiresInSeconds);
     }
 
     private static Problem missing(String field, String what) {
-      return new Problem(Code.MISSING_FIELD, "the field '" + field + "' is missing: " + what)
+      return new Problem(
+              Code.MISSING_FIELD, "The field '" + field + "' is required. Send " + what + ".")
           .with("field", field);
     }
   }
@@ -128,7 +129,9 @@ public class TokensResource {
   public record NewToken(String name, String token, long revision) {}
 
   @POST
-  @Operation(operationId = "createToken", summary = "Creates a token, and tells it once")
+  @Operation(
+      operationId = "createToken",
+      summary = "Creates a token. Its secret is returned only once")
   @RequestBody(
       required = true,
       content =
@@ -137,7 +140,7 @@ public class TokensResource {
               schema = @Schema(implementation = TokenBody.class)))
   @APIResponse(
       responseCode = "201",
-      description = "It was created",
+      description = "The token was created",
       content = @Content(schema = @Schema(implementation = NewToken.class)))
   public Uni<Answer> create(@Context RoutingContext context) {
     Query.of(context, Set.of());
@@ -166,9 +169,7 @@ public class TokensResource {
 
   @DELETE
   @Path("/{token}")
-  @Operation(
-      operationId = "deleteToken",
-      summary = "Deletes a token: nobody gets in by it any more")
+  @Operation(operationId = "deleteToken", summary = "Revokes and deletes a token")
   public Uni<Answer> delete(@Context RoutingContext context) {
     Query.of(context, Set.of());
     String name = RequestPath.of(context).segment(NAME);

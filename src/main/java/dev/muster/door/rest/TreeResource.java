@@ -83,7 +83,7 @@ public class TreeResource {
   @Parameter(name = Query.FROM, in = ParameterIn.QUERY)
   @Operation(
       operationId = "readNode",
-      summary = "Reads a node's data, its stat or its children; long poll, or SSE")
+      summary = "Reads a node's data, stat or children (supports long polling and SSE)")
   public Uni<Answer> read(@Context RoutingContext context) {
     dev.muster.core.Path path = path(context);
     if (Headers.wantsEvents(context)) {
@@ -117,7 +117,7 @@ public class TreeResource {
                   node -> stat(state, path, node)));
     }
     if (path.isAtOrUnder(DataKeys.ALL)) {
-      throw new Problem(Code.NOT_ALLOWED, "the keys of secrets are told to nobody");
+      throw new Problem(Code.NOT_ALLOWED, "Encryption keys cannot be read through the API.");
     }
     return polls.answer(
         context,
@@ -143,7 +143,9 @@ public class TreeResource {
     return node == null
         ? new Look.Seen(
             EntityTag.ABSENT,
-            () -> Problems.answer(new Problem(Code.UNKNOWN_NODE, path + " does not exist")))
+            () ->
+                Problems.answer(
+                    new Problem(Code.UNKNOWN_NODE, "Node " + path + " does not exist.")))
         : new Look.Seen(etag.of(node), () -> answer.of(node));
   }
 
@@ -239,7 +241,7 @@ public class TreeResource {
   @Parameter(name = TreeWrites.PARENTS, in = ParameterIn.QUERY)
   @Operation(
       operationId = "writeNode",
-      summary = "Creates a node or sets its data; what is so already stays as it is")
+      summary = "Creates a node or sets its data. Writing identical data changes nothing")
   @RequestBody(
       content =
           @Content(
@@ -247,11 +249,11 @@ public class TreeResource {
               schema = @Schema(type = SchemaType.STRING, format = "binary")))
   @APIResponse(
       responseCode = "200",
-      description = "Its data was set, or was so already",
+      description = "The data was set, or already matched",
       content = @Content(mediaType = MediaType.APPLICATION_JSON))
   @APIResponse(
       responseCode = "201",
-      description = "It was created",
+      description = "The node was created",
       content = @Content(mediaType = MediaType.APPLICATION_JSON))
   @Fenced
   public Uni<Answer> write(@Context RoutingContext context) {
@@ -278,14 +280,16 @@ public class TreeResource {
   @Produces(MediaType.APPLICATION_JSON)
   @Path("{path:.*}")
   @Parameter(name = RECURSIVE, in = ParameterIn.QUERY)
-  @Operation(operationId = "deleteNode", summary = "Deletes a node, or with ?recursive all below")
+  @Operation(
+      operationId = "deleteNode",
+      summary = "Deletes a node, or its whole subtree with ?recursive")
   @Fenced
   public Uni<Answer> delete(@Context RoutingContext context) {
     dev.muster.core.Path path = path(context);
     boolean recursive = Query.of(context, Set.of(RECURSIVE)).flag(RECURSIVE);
     Demand demand = TreeWrites.demand(EntityTag.condition(context));
     if (demand instanceof Demand.Absent) {
-      throw new Problem(Code.INVALID_HEADER, "'If-None-Match: *' makes no sense for a deletion");
+      throw new Problem(Code.INVALID_HEADER, "'If-None-Match: *' cannot be used with DELETE.");
     }
     RawTree fenced = fencing.over(context, null, tree, tree::over);
     return Uni.createFrom()

@@ -60,12 +60,13 @@ public class TreeWrites {
     if (creating && changing) {
       throw new Problem(
           Code.INVALID_PARAMETER,
-          "session, ttlSeconds, container, sequential and parents are for new nodes; If-Match"
-              + " changes a node that is there");
+          "The parameters session, ttlSeconds, container, sequential and parents apply only to"
+              + " new nodes and cannot be combined with If-Match.");
     }
     if (options.sequential && options.demand instanceof Demand.Absent) {
       throw new Problem(
-          Code.INVALID_HEADER, "a sequential node is always a new one; leave If-None-Match out");
+          Code.INVALID_HEADER,
+          "If-None-Match cannot be used with a sequential node, which is always new.");
     }
     return options;
   }
@@ -76,7 +77,8 @@ public class TreeWrites {
     int kinds = (session == null ? 0 : 1) + (ttlSeconds == null ? 0 : 1) + (container ? 1 : 0);
     if (kinds > 1) {
       throw new Problem(
-          Code.INVALID_PARAMETER, "a node has one kind: session, ttlSeconds or container");
+          Code.INVALID_PARAMETER,
+          "Send only one of the parameters session, ttlSeconds and container.");
     }
     if (session != null) {
       return new Life.Ephemeral(SessionSecrets.id(session));

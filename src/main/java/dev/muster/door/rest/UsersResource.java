@@ -74,12 +74,12 @@ public class UsersResource {
   public record UserPage(List<KnownUser> users, @Nullable String next) {}
 
   @GET
-  @Operation(operationId = "listUsers", summary = "Lists users, by name")
+  @Operation(operationId = "listUsers", summary = "Lists users, sorted by name")
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @APIResponse(
       responseCode = "200",
-      description = "A page",
+      description = "A page of users",
       content = @Content(schema = @Schema(implementation = UserPage.class)))
   public Uni<Answer> list(@Context RoutingContext context) {
     Query query = Query.of(context, Set.of(Query.CONSISTENCY, Query.LIMIT, Query.CURSOR));
@@ -98,7 +98,7 @@ public class UsersResource {
 
   @GET
   @Path("/{user}")
-  @Operation(operationId = "getUser", summary = "Shows a user")
+  @Operation(operationId = "getUser", summary = "Returns a user")
   @APIResponse(
       responseCode = "200",
       description = "The user",
@@ -131,7 +131,8 @@ public class UsersResource {
       if (roles == null || roles.contains(null)) {
         throw new Problem(
                 Code.MISSING_FIELD,
-                "the field 'roles' is missing: a list of names of roles, such as [\"reader\"]")
+                "The field 'roles' is required. Send a list of role names, for example"
+                    + " [\"reader\"].")
             .with("field", "roles");
       }
       return new Users.Wish(
@@ -156,7 +157,7 @@ public class UsersResource {
   @Path("/{user}")
   @Operation(
       operationId = "putUser",
-      summary = "Creates a user, or says anew what they may do; tells a password that was drawn")
+      summary = "Creates or updates a user. Returns the password if one was generated")
   @RequestBody(
       required = true,
       content =
@@ -165,11 +166,11 @@ public class UsersResource {
               schema = @Schema(implementation = UserBody.class)))
   @APIResponse(
       responseCode = "200",
-      description = "They existed",
+      description = "The user was updated",
       content = @Content(schema = @Schema(implementation = WrittenUser.class)))
   @APIResponse(
       responseCode = "201",
-      description = "They were created",
+      description = "The user was created",
       content = @Content(schema = @Schema(implementation = WrittenUser.class)))
   public Uni<Answer> put(@Context RoutingContext context) {
     Query.of(context, Set.of());
@@ -204,7 +205,7 @@ public class UsersResource {
 
   @DELETE
   @Path("/{user}")
-  @Operation(operationId = "deleteUser", summary = "Deletes a user, who is signed out everywhere")
+  @Operation(operationId = "deleteUser", summary = "Deletes a user and ends their sessions")
   public Uni<Answer> delete(@Context RoutingContext context) {
     Query.of(context, Set.of());
     String name = RequestPath.of(context).segment(NAME);

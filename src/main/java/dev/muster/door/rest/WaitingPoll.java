@@ -90,7 +90,10 @@ abstract class WaitingPoll {
       return;
     }
     if (what == null) {
-      fail(error == null ? new IllegalStateException("no changes") : error);
+      fail(
+          error == null
+              ? new IllegalStateException("The watch completed without a result.")
+              : error);
       return;
     }
     try {

@@ -106,10 +106,10 @@ public class Watchers {
    */
   void demandRoom(RoutingContext context) {
     if (total.get() >= RestLimits.WATCHERS_MAX) {
-      throw tooMany("this node", RestLimits.WATCHERS_MAX);
+      throw tooMany("This node", RestLimits.WATCHERS_MAX);
     }
     if (byAddress.getOrDefault(address(context), 0) >= RestLimits.WATCHERS_PER_ADDRESS_MAX) {
-      throw tooMany("your address", RestLimits.WATCHERS_PER_ADDRESS_MAX);
+      throw tooMany("Your address", RestLimits.WATCHERS_PER_ADDRESS_MAX);
     }
   }
 
@@ -122,14 +122,14 @@ public class Watchers {
     String address = address(context);
     if (total.addAndGet(weight) > RestLimits.WATCHERS_MAX) {
       total.addAndGet(-weight);
-      throw tooMany("this node", RestLimits.WATCHERS_MAX);
+      throw tooMany("This node", RestLimits.WATCHERS_MAX);
     }
     int mine = byAddress.merge(address, weight, Integer::sum);
     Place place = new Place(context, address, weight);
     places.add(place);
     if (mine > RestLimits.WATCHERS_PER_ADDRESS_MAX) {
       place.leave();
-      throw tooMany("your address", RestLimits.WATCHERS_PER_ADDRESS_MAX);
+      throw tooMany("Your address", RestLimits.WATCHERS_PER_ADDRESS_MAX);
     }
     return place;
   }
@@ -174,7 +174,10 @@ public class Watchers {
   private static Problem tooMany(String whose, int max) {
     return new Problem(
             Code.TOO_MANY_WATCHERS,
-            whose + " has " + max + " waiting requests, as many as it may: poll less at a time")
+            whose
+                + " has reached the limit of "
+                + max
+                + " waiting requests. Use fewer concurrent polls and streams.")
         .with("max", max)
         .header("Retry-After", "1");
   }

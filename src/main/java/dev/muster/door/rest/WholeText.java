@@ -26,8 +26,7 @@ final class WholeText {
     BrokenException(@Nullable JsonParser parser, int index, char half) {
       super(
           parser,
-          "character U+%04X at position %d is half of a surrogate pair"
-              .formatted((int) half, index));
+          "character U+%04X at position %d is an unpaired surrogate".formatted((int) half, index));
     }
   }
 

@@ -60,12 +60,12 @@ public class ZonesResource {
   public record ZonePage(List<Zone> zones, @Nullable String next) {}
 
   @GET
-  @Operation(operationId = "listZones", summary = "Lists the zones that instances say they are in")
+  @Operation(operationId = "listZones", summary = "Lists the zones of registered instances")
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @APIResponse(
       responseCode = "200",
-      description = "A page, in the order of names",
+      description = "A page of results, sorted by name",
       content = @Content(schema = @Schema(implementation = ZonePage.class)))
   public Uni<Answer> list(@Context RoutingContext context) {
     Query query = Query.of(context, Set.of(Query.CONSISTENCY, Query.LIMIT, Query.CURSOR));
@@ -94,7 +94,9 @@ public class ZonesResource {
   @Path("/{zone}/protection")
   @Operation(
       operationId = "endProtectionOfZone",
-      summary = "Ends the protection of a zone: who is silent is gone after its grace")
+      summary =
+          "Ends a zone's mass-failure protection, so unresponsive instances are removed after"
+              + " their grace period")
   public Uni<Answer> end(@Context RoutingContext context) {
     Query.of(context, Set.of());
     String zone = RequestPath.of(context).segment(ZONE);

@@ -116,7 +116,7 @@ final class Acls {
       String name = text.split(":", 2)[0];
       return new Acl.Who(DIGEST, name + ":" + Base64.getEncoder().encodeToString(hash));
     } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java platform has SHA-1", impossible);
+      throw new IllegalStateException("SHA-1 is not available.", impossible);
     }
   }
 }

@@ -307,7 +307,8 @@ final class Connection implements Reads.Caller {
     }
     if (socket.writeQueueFull()) {
       if (out.size() > ZooKeeperLimits.UNREAD_BYTES_MAX) {
-        LOG.infof("%s does not read what it asked for; disconnected", socket.remoteAddress());
+        LOG.infof(
+            "Disconnected %s because it is not reading its responses", socket.remoteAddress());
         close();
       }
       return; // the drain handler goes on
@@ -337,7 +338,7 @@ final class Connection implements Reads.Caller {
 
   /** A bug: its request would stay without an answer, and those behind it too. Any thread. */
   void failed(RuntimeException unexpected) {
-    LOG.errorf(unexpected, "a request of %s could not be answered; disconnected", remote());
+    LOG.errorf(unexpected, "Disconnected %s because a request failed unexpectedly", remote());
     closeSoon();
   }
 

@@ -77,7 +77,7 @@ final class CuratorInstances {
       if (JSON.readTree(text) instanceof ObjectNode json) {
         return json;
       }
-      throw new InvalidInstanceException("data", "is no JSON object, as Curator writes it");
+      throw new InvalidInstanceException("data", "must be a JSON object in Curator's format");
     } catch (JsonProcessingException malformed) {
       throw new InvalidInstanceException("data", malformed.getOriginalMessage());
     }
@@ -90,7 +90,7 @@ final class CuratorInstances {
       port = secure;
     }
     if (port == null) {
-      throw new InvalidInstanceException(PORT, "there is none, and no sslPort");
+      throw new InvalidInstanceException(PORT, "is required unless sslPort is set");
     }
     return new Instance(
         json.path(ADDRESS).asText(),

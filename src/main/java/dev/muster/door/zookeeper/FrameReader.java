@@ -62,7 +62,8 @@ final class FrameReader {
       length = (length << 8) | (buffer[start + i] & 0xFF);
     }
     if (length < 0 || length > bytesMax) {
-      throw new IOException("a frame of " + length + " bytes; at most " + bytesMax + " are taken");
+      throw new IOException(
+          "Invalid frame length " + length + ". The maximum is " + bytesMax + " bytes.");
     }
     if (end - start - Integer.BYTES < length) {
       return null;

@@ -46,7 +46,8 @@ record Handshake(
     BinaryInputArchive in = BinaryInputArchive.getArchive(frame);
     int version = in.readInt("protocolVersion");
     if (version != 0) {
-      throw new IOException("protocol version " + version + "; this is 0");
+      throw new IOException(
+          "Unsupported protocol version " + version + ". Only version 0 is supported.");
     }
     long seen = in.readLong("lastZxidSeen");
     int timeout = in.readInt("timeOut");
@@ -83,7 +84,7 @@ record Handshake(
   private abstract static class Sent implements Record {
     @Override
     public void deserialize(org.apache.jute.InputArchive in, String tag) {
-      throw new UnsupportedOperationException("only the client reads it");
+      throw new UnsupportedOperationException("The server does not deserialize responses.");
     }
   }
 
@@ -91,7 +92,7 @@ record Handshake(
   CompletableFuture<Opened> open(Door door, String address, boolean isReadOnly) {
     if (isReadOnly && (!canBeReadOnly || session != 0)) {
       // As there: a session that exists may be over by now, and its client would not hear of it.
-      return CompletableFuture.failedFuture(new IOException("only a majority can serve it"));
+      return CompletableFuture.failedFuture(new IOException("The session requires a quorum."));
     }
     return door.ledger()
         .at(seen)
@@ -125,7 +126,8 @@ record Handshake(
                         door,
                         done.revision(),
                         new Opened(new Connection.Held(open.id(), 0, timeout), open.secret()))
-                    : CompletableFuture.failedFuture(new IOException("too many sessions")));
+                    : CompletableFuture.failedFuture(
+                        new IOException("The session limit has been reached.")));
   }
 
   private CompletableFuture<Opened> takeOver(Door door) {

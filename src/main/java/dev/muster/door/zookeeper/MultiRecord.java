@@ -42,7 +42,8 @@ final class MultiRecord {
     while (!header.getDone()) {
       Operation next = Operation.readOneOfSeveral(header.getType(), in);
       if (Operation.isWrite(next.type()) != writes) {
-        throw new IOException("operation " + header.getType() + " does not go with the others");
+        throw new IOException(
+            "Operation " + header.getType() + " mixes reads and writes in a multi request.");
       }
       operations.add(next);
       header.deserialize(in, "header");
@@ -66,7 +67,7 @@ final class MultiRecord {
 
       @Override
       public void deserialize(InputArchive in, String tag) {
-        throw new UnsupportedOperationException("only the client reads it");
+        throw new UnsupportedOperationException("The server does not deserialize responses.");
       }
     };
   }

@@ -61,7 +61,8 @@ record Operation(int type, Record request) {
           case OpCode.CHECK -> new CheckVersionRequest();
           case OpCode.GET_DATA -> new GetDataRequest();
           case OpCode.GET_CHILDREN -> new GetChildrenRequest();
-          default -> throw new IOException("operation " + type + " cannot be one of several");
+          default ->
+              throw new IOException("Operation " + type + " is not allowed in a multi request.");
         };
     request.deserialize(in, "request");
     return new Operation(type, request);
@@ -77,8 +78,7 @@ record Operation(int type, Record request) {
     if (operation.request instanceof CreateRequest create) {
       int flags = create.getFlags();
       if (flags < 0 || flags > FLAGS_MAX || hasTtl(flags) || create.getAcl() == null) {
-        throw new IOException(
-            "no node can be created by these flags, " + flags + ", and this list");
+        throw new IOException("The create request has invalid flags (" + flags + ") or no ACL.");
       }
       return flags == CONTAINER ? new Operation(OpCode.CREATE_CONTAINER, create) : operation;
     }
@@ -88,7 +88,7 @@ record Operation(int type, Record request) {
           new CreateRequest(ttl.getPath(), ttl.getData(), ttl.getAcl(), ttl.getFlags()));
     }
     if (type == OpCode.SET_ACL) {
-      throw new IOException("an access control list is set alone");
+      throw new IOException("setACL is not allowed in a multi request.");
     }
     return operation;
   }

@@ -54,7 +54,7 @@ final class Outbox {
         body.serialize(archive, "response");
       }
     } catch (IOException impossible) {
-      throw new UncheckedIOException("memory takes all", impossible);
+      throw new UncheckedIOException("Failed to write to an in-memory buffer.", impossible);
     }
     frames.end(start);
   }
@@ -103,7 +103,7 @@ final class Outbox {
         each.serialize(BinaryOutputArchive.getArchive(frame), "record");
       }
     } catch (IOException impossible) {
-      throw new UncheckedIOException("memory takes all", impossible);
+      throw new UncheckedIOException("Failed to write to an in-memory buffer.", impossible);
     }
     frame.end(start);
     return frame.toByteArray();

@@ -78,8 +78,8 @@ final class Quotas {
     long now = System.nanoTime();
     if (now - last >= WARNING_NANOS && warnedNanos.compareAndSet(last, now)) {
       LOG.warnf(
-          "%s passes its quota of ZooKeeper's clients: %s would be %d, and may be %d%s",
-          path, soft, wanted, limit, isRefused ? "; refused" : "");
+          "ZooKeeper quota exceeded on %s: %s would be %d, limit %d%s",
+          path, soft, wanted, limit, isRefused ? "; request rejected" : "");
     }
     return isRefused;
   }

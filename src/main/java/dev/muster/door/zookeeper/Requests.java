@@ -69,7 +69,8 @@ final class Requests {
     try {
       request(xid, header.getType(), in);
     } catch (IOException | RuntimeException malformed) {
-      LOG.debugf(malformed, "%s: request of type %d", connection.remote(), header.getType());
+      LOG.debugf(
+          malformed, "%s: malformed request of type %d", connection.remote(), header.getType());
       pipeline.read(() -> answer(xid, ErrorCode.MARSHALLING_ERROR, null));
     }
   }
@@ -284,7 +285,7 @@ final class Requests {
 
   private void write(int xid, List<Operation> operations, boolean isMulti) {
     Connection.Held now =
-        Objects.requireNonNull(connection.held(), "requests come after the handshake");
+        Objects.requireNonNull(connection.held(), "Received a request before the handshake.");
     Transaction transaction =
         new Transaction(
             now,
@@ -366,7 +367,7 @@ final class Requests {
   private CompletableFuture<Long> endSession() {
     isLeaving = false;
     Connection.Held now =
-        Objects.requireNonNull(connection.held(), "requests come after the handshake");
+        Objects.requireNonNull(connection.held(), "Received a request before the handshake.");
     return connection.isReadOnly() ? CompletableFuture.completedFuture(told) : door.close(now);
   }
 

@@ -271,7 +271,7 @@ final class Transaction {
 
   private void demandQuota(Path path, int moreBytes, int moreNodes) {
     if (Quotas.areSet(state) && quotas.refuses(state, path, moreBytes, moreNodes)) {
-      throw new RequestException(ErrorCode.QUOTA_EXCEEDED, "the quota of " + path);
+      throw new RequestException(ErrorCode.QUOTA_EXCEEDED, "Quota exceeded on " + path);
     }
   }
 
@@ -320,8 +320,7 @@ final class Transaction {
       return;
     }
     if (!isOfNamespace(path)) {
-      throw new RequestException(
-          ErrorCode.NO_AUTH, path + " is not for clients of ZooKeeper to write");
+      throw new RequestException(ErrorCode.NO_AUTH, "ZooKeeper clients cannot write to " + path);
     }
     if (Namespaces.isName(path.segment(1))) {
       require(new Guard.Absent(Namespaces.path(path.segment(1))), ErrorCode.NO_AUTH);

@@ -86,7 +86,9 @@ public final class ZooKeeperServer implements AutoCloseable {
     if (server != null) {
       server
           .updateSSLOptions(certificates)
-          .onFailure(failed -> LOG.errorf(failed, "the new certificate cannot be used"));
+          .onFailure(
+              failed ->
+                  LOG.errorf(failed, "Cannot load the renewed certificate for ZooKeeper clients"));
     }
   }
 
@@ -189,7 +191,7 @@ public final class ZooKeeperServer implements AutoCloseable {
       } catch (InterruptedException stopped) {
         Thread.currentThread().interrupt();
       } catch (ExecutionException | TimeoutException gone) {
-        LOG.debugf(gone, "the event loops are gone already");
+        LOG.debugf(gone, "The event loops have already stopped");
       }
     }
   }

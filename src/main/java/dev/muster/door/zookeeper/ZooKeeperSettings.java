@@ -61,10 +61,10 @@ public record ZooKeeperSettings(
     if (tickMillis < ZooKeeperLimits.TICK_MILLIS_MIN
         || tickMillis > ZooKeeperLimits.TICK_MILLIS_MAX) {
       throw new IllegalArgumentException(
-          "muster.zookeeper.tick is %d ms; it is to be %d to %d ms, as in 2000ms: without a unit it"
+          "muster.zookeeper.tick is %d ms, but must be %d to %d ms, for example 2000ms."
                   .formatted(
                       tickMillis, ZooKeeperLimits.TICK_MILLIS_MIN, ZooKeeperLimits.TICK_MILLIS_MAX)
-              + " is in seconds");
+              + " A value without a unit is in seconds.");
     }
     between(
         "request-bytes",
@@ -75,13 +75,15 @@ public record ZooKeeperSettings(
     for (String word : words) {
       if (!Words.isKnown(word)) {
         throw new IllegalArgumentException(
-            "muster.zookeeper.words has '" + word + "', which is none; * is for all");
+            "muster.zookeeper.words contains the unknown command '"
+                + word
+                + "'. Use * to allow all commands.");
       }
     }
     if (superUser.isPresent() && !SUPER_USER.matcher(superUser.get()).matches()) {
       throw new IllegalArgumentException(
-          "muster.zookeeper.super-user is name:hash, the hash being the SHA-1 of name:password in"
-              + " Base64");
+          "muster.zookeeper.super-user must be name:hash, where hash is the Base64 SHA-1 of"
+              + " name:password.");
     }
     return new ZooKeeperSettings(
         address,
@@ -104,7 +106,7 @@ public record ZooKeeperSettings(
     long millis = timeout.get().toMillis();
     if (millis < Limits.SESSION_TTL_MILLIS_MIN || millis > Limits.SESSION_TTL_MILLIS_MAX) {
       throw new IllegalArgumentException(
-          "muster.zookeeper.%s is %d ms; it is to be %d to %d ms"
+          "muster.zookeeper.%s is %d ms, but must be %d to %d ms."
               .formatted(
                   name, millis, Limits.SESSION_TTL_MILLIS_MIN, Limits.SESSION_TTL_MILLIS_MAX));
     }
@@ -114,7 +116,7 @@ public record ZooKeeperSettings(
   private static void between(String name, long value, long min, long max) {
     if (value < min || value > max) {
       throw new IllegalArgumentException(
-          "muster.zookeeper.%s is %d; it is to be %d to %d".formatted(name, value, min, max));
+          "muster.zookeeper.%s is %d, but must be %d to %d.".formatted(name, value, min, max));
     }
   }
 

@@ -29,7 +29,7 @@ final class CommitFile implements Closeable {
   static CommitFile open(Directory directory) throws IOException {
     Path file = directory.file(NAME);
     if (!Files.exists(file)) {
-      throw DamagedLogException.in(file, "the file with the commit index is missing");
+      throw DamagedLogException.in(file, "the commit index file is missing");
     }
     return new CommitFile(Slots.open(directory, file, MAGIC));
   }

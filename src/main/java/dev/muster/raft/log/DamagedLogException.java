@@ -44,18 +44,18 @@ public final class DamagedLogException extends RuntimeException {
         file
             + " was written by a newer Muster: its format is version "
             + version
-            + ", this one reads up to "
+            + ", but this release supports up to version "
             + known,
-        ". Start the newer Muster again, or move the directory "
+        ". Run the newer release, or move the directory "
             + file.getParent()
-            + " away and start with an empty one: the node syncs from the others.",
+            + " away and start with an empty one to sync from the other members.",
         true);
   }
 
   private static String remedy(Path file) {
     return ". Keep the node stopped, move the directory "
         + file.getParent()
-        + " away and start with an empty one: the node syncs from the others. A cluster of one node"
-        + " has no others: restore the directory from a backup.";
+        + " away and start with an empty one to sync from the other members. For a"
+        + " single-node cluster, restore the directory from a backup.";
   }
 }

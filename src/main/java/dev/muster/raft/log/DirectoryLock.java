@@ -41,9 +41,9 @@ public final class DirectoryLock implements Closeable {
       throw new IllegalStateException(
           "The directory "
               + directory
-              + " is in use: another process (or another log of this one) holds "
+              + " is in use: another process (or another log in this process) has locked "
               + file
-              + ". Stop it, or give this node a directory of its own.");
+              + ". Stop that process or use a different data directory.");
     }
     return new DirectoryLock(channel);
   }

@@ -156,7 +156,7 @@ public final class DurableLog extends StockSnapshots {
     for (LogEntry entry : entries) {
       if (entry.length() > LogOptions.ENTRY_BYTES_MAX) {
         throw new IllegalArgumentException(
-            "An entry has %d bytes; %d are the most"
+            "The entry has %d bytes; the maximum is %d"
                 .formatted(entry.length(), LogOptions.ENTRY_BYTES_MAX));
       }
     }
@@ -244,15 +244,15 @@ public final class DurableLog extends StockSnapshots {
   public synchronized SnapshotSink beginSnapshot(long index, long term) {
     if (sink != null) {
       throw new IllegalStateException(
-          "A snapshot of entry %d is being written; one at a time".formatted(sink.index()));
+          "A snapshot of entry %d is already being written".formatted(sink.index()));
     }
     if (index <= firstAppended()) {
       throw new IllegalArgumentException(
-          "There is a snapshot of entry %d; one of %d is too old"
+          "A snapshot of entry %d already exists, so entry %d is too old"
               .formatted(firstAppended(), index));
     }
     SnapshotSink begun =
-        read("beginning a snapshot", files -> files.beginSnapshot(this, index, term));
+        read("starting a snapshot", files -> files.beginSnapshot(this, index, term));
     sink = begun;
     return begun;
   }
@@ -272,9 +272,9 @@ public final class DurableLog extends StockSnapshots {
     long index = written.index();
     if (index > commitIndex || termAt(index) != written.term()) {
       throw new IllegalArgumentException(
-          "Entry %d of term %d is not a committed one here (commit index %d); a snapshot that was"
+          "Entry %d of term %d is not committed here (commit index %d); a received snapshot"
                   .formatted(index, written.term(), commitIndex)
-              + " received has to be installed");
+              + " must be installed instead");
     }
     SnapshotFile file = finish(written);
     synchronized (this) {

@@ -24,7 +24,7 @@ final class FailStop {
 
   void requireHealthy() {
     if (failure != null) {
-      throw new IllegalStateException("The log stopped after a failure of the disk", failure);
+      throw new IllegalStateException("The log stopped after a disk failure", failure);
     }
   }
 
@@ -48,9 +48,9 @@ final class FailStop {
 
   UncheckedIOException diskFailed(String doing, IOException cause) {
     String message =
-        "The disk failed while %s: %s. This node stops, so that nothing is acknowledged that is not"
+        "The disk failed while %s: %s. This node is halting to avoid acknowledging lost writes."
                 .formatted(doing, cause)
-            + " on disk. Check the disk and its free space, then start the node again.";
+            + " Check the disk and its free space, then restart the node.";
     stop(Halt.Reason.DISK, message, cause);
     return new UncheckedIOException(message, cause);
   }

@@ -53,7 +53,7 @@ record LogFiles(
     if (!begun
         && (snapshots.newestIndexInNames() > 0 || Segment.list(directory).iterator().hasNext())) {
       throw DamagedLogException.in(
-          directory.file("vote"), "the file with term and vote is missing, but there is a log");
+          directory.file("vote"), "the log exists, but the term and vote file is missing");
     }
     // The vote file comes last: with it, the directory counts as begun.
     CommitFile commit = begun ? CommitFile.open(directory) : CommitFile.create(directory);
@@ -96,14 +96,15 @@ record LogFiles(
     if (segments.lastTerm() > vote.term()) {
       throw DamagedLogException.in(
           directory.file("vote"),
-          "its term %d is older than the last entry's, %d"
+          "the stored term %d is older than the last entry's term %d"
               .formatted(vote.term(), segments.lastTerm()));
     }
     segments.repair();
     snapshots.setDamagedAside();
     if (snapshot != null && !contains(snapshot)) {
       LOG.infof(
-          "%s: the log ends before the snapshot or differs from it; it begins anew after entry %d",
+          "%s: the log ends before the snapshot or conflicts with it; resetting the log after"
+              + " entry %d",
           directory.path(), base);
       restartAfter(snapshot);
     }
@@ -149,7 +150,7 @@ record LogFiles(
     try {
       file.close();
     } catch (IOException e) {
-      LOG.warn("closing a file of the log failed", e);
+      LOG.warn("Failed to close a log file", e);
     }
   }
 }

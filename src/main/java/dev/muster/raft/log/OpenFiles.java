@@ -113,7 +113,7 @@ abstract class OpenFiles implements Log {
         files.commit().force();
       }
     } catch (IOException e) {
-      throw diskFailed("forcing the commit index", e);
+      throw diskFailed("fsyncing the commit index", e);
     } finally {
       files.close();
     }

@@ -63,14 +63,14 @@ final class RecordFormat {
   record SegmentHeader(int seed, long firstIndex, long capacity) {
     static SegmentHeader read(Path file, ByteBuffer header) {
       if (header.getLong(0) != MAGIC) {
-        throw DamagedLogException.at(file, 0, 0, "it does not begin like a log segment");
+        throw DamagedLogException.at(file, 0, 0, "the log segment header is invalid");
       }
       int version = header.getInt(8);
       if (version > FORMAT_VERSION) {
         throw DamagedLogException.newer(file, version, FORMAT_VERSION);
       }
       if (header.getInt(HEADER_CRC_AT) != Checksum.of(header, 0, HEADER_CRC_AT)) {
-        throw DamagedLogException.at(file, 0, 0, "the checksum of the header is wrong");
+        throw DamagedLogException.at(file, 0, 0, "header checksum mismatch");
       }
       return new SegmentHeader(header.getInt(12), header.getLong(16), header.getLong(24));
     }

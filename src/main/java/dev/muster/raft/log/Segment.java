@@ -126,7 +126,7 @@ final class Segment implements Closeable {
     Seen seen = new Seen(file.read(from, to - from), 0);
     if (!seen.whole() || seen.index() != index) {
       throw DamagedLogException.at(
-          path(), from, index, "the record was whole when the node started and is not any more");
+          path(), from, index, "the record was corrupted after the node started");
     }
     return seen.entry();
   }

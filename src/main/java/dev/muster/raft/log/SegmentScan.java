@@ -60,13 +60,11 @@ final class SegmentScan {
         return end("there are bytes after the last record");
       }
       if (!seen.whole()) {
-        return end("the record's checksum is wrong");
+        return end("record checksum mismatch");
       }
       if (seen.index() != index || seen.previousCrc() != crc) {
         // A whole record in the wrong place was not torn: something before it is gone.
-        problem =
-            "the record here is entry %d and does not follow the one before it"
-                .formatted(seen.index());
+        problem = "entry %d does not follow the previous record".formatted(seen.index());
         return End.BROKEN;
       }
       add(seen);
@@ -97,7 +95,7 @@ final class SegmentScan {
       long ahead = seen.index() - index;
       if (ahead > 0 && ahead <= bytes.limit() && seen.whole()) {
         if (seen.batchFirst() > index) {
-          problem = what + ", and a later append (entry %d) is whole".formatted(seen.index());
+          problem = what + ", and a later append (entry %d) is intact".formatted(seen.index());
           return End.BROKEN;
         }
       }

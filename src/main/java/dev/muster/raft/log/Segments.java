@@ -125,7 +125,7 @@ final class Segments implements Closeable {
     if (cutFrom != Truncation.NONE) {
       Segment last = Objects.requireNonNull(lastScanned());
       LOG.warnf(
-          "%s: cutting off what a crash left after entry %d (byte %d): %s",
+          "%s: truncating data left by a crash after entry %d (byte %d): %s",
           last.path(),
           last.lastIndex(),
           last.end(),

@@ -58,7 +58,7 @@ final class Slots implements Closeable {
         }
       }
       if (newest == null) {
-        throw DamagedLogException.in(path, "both copies in it are damaged");
+        throw DamagedLogException.in(path, "both copies in the file are damaged");
       }
       newest.damaged = whole < 2;
       return newest;
@@ -129,7 +129,7 @@ final class Slots implements Closeable {
   private static ByteBuffer slot(long magic, long sequence, byte[] value) {
     if (value.length > VALUE_BYTES_MAX) {
       throw new IllegalArgumentException(
-          "%d bytes are more than a slot holds (%d)".formatted(value.length, VALUE_BYTES_MAX));
+          "%d bytes exceed the slot size of %d".formatted(value.length, VALUE_BYTES_MAX));
     }
     ByteBuffer slot = ByteBuffer.allocate(VALUE_AT + value.length + Integer.BYTES);
     slot.putLong(magic).putInt(FORMAT_VERSION).putLong(sequence).putInt(value.length).put(value);

@@ -39,7 +39,7 @@ public final class SnapshotFile {
       }
       ByteBuffer header = read(file, 0, SnapshotFormat.HEADER_BYTES);
       if (header.getLong(0) != SnapshotFormat.MAGIC) {
-        throw DamagedLogException.in(path, "it does not begin like a snapshot");
+        throw DamagedLogException.in(path, "the snapshot header is invalid");
       }
       int version = header.getInt(8);
       if (version > SnapshotFormat.FORMAT_VERSION) {
@@ -47,7 +47,7 @@ public final class SnapshotFile {
       }
       if (header.getInt(SnapshotFormat.HEADER_CRC_AT)
           != Checksum.of(header, 0, SnapshotFormat.HEADER_CRC_AT)) {
-        throw DamagedLogException.in(path, "the checksum of the snapshot's header is wrong");
+        throw DamagedLogException.in(path, "snapshot header checksum mismatch");
       }
       ByteBuffer footer =
           read(file, SnapshotFormat.HEADER_BYTES + size, SnapshotFormat.FOOTER_BYTES);
@@ -150,7 +150,7 @@ public final class SnapshotFile {
       }
       int count = in.read(bytes, offset, (int) Math.min(length, left));
       if (count < 0) {
-        throw DamagedLogException.in(path, "the snapshot ends early");
+        throw DamagedLogException.in(path, "the snapshot is truncated");
       }
       sum.update(bytes, offset, count);
       left -= count;
@@ -162,7 +162,7 @@ public final class SnapshotFile {
 
     private void verify() {
       if ((int) sum.getValue() != crc) {
-        throw DamagedLogException.in(path, "the checksum of the snapshot is wrong");
+        throw DamagedLogException.in(path, "snapshot checksum mismatch");
       }
     }
 

@@ -42,7 +42,7 @@ final class SnapshotStore {
         SnapshotFile found = SnapshotFile.verified(file);
         if (found.index() != indexInName(file)) {
           throw DamagedLogException.in(
-              file, "its name does not agree with the entry it was made at, " + found.index());
+              file, "the file name does not match the snapshot's index " + found.index());
         }
         store.newest = found;
       } catch (DamagedLogException e) {
@@ -83,8 +83,8 @@ final class SnapshotStore {
       Path aside = directory.file(file.getFileName() + DAMAGED_SUFFIX);
       Files.move(file, aside, StandardCopyOption.REPLACE_EXISTING);
       LOG.errorf(
-          "%s. The log has everything after entry %d, so the node starts without this snapshot; it"
-              + " was renamed to %s",
+          "%s. The log contains all entries after %d, so the node is starting without this"
+              + " snapshot, which was renamed to %s",
           damaged.get(i).problem(), newestIndex(), aside.getFileName());
     }
   }
@@ -112,7 +112,7 @@ final class SnapshotStore {
     try {
       return Long.parseLong(digits);
     } catch (NumberFormatException e) {
-      throw DamagedLogException.in(file, "there is no entry's index in its name");
+      throw DamagedLogException.in(file, "the file name contains no log index");
     }
   }
 }

@@ -53,7 +53,7 @@ abstract class StockSnapshots extends OpenFiles {
     try (var in = newest.open()) {
       return ByteBuffer.wrap(in.readAllBytes());
     } catch (IOException e) {
-      throw new UncheckedIOException("Reading " + newest, e);
+      throw new UncheckedIOException("Failed to read " + newest, e);
     }
   }
 
@@ -65,7 +65,7 @@ abstract class StockSnapshots extends OpenFiles {
         out.write(unplaced);
         out.commit();
       } catch (IOException e) {
-        throw new UncheckedIOException("Writing a snapshot", e);
+        throw new UncheckedIOException("Failed to write a snapshot", e);
       }
       unplaced = null;
     }
@@ -87,7 +87,7 @@ abstract class StockSnapshots extends OpenFiles {
       out.write(unplaced);
       installSnapshot(out);
     } catch (IOException e) {
-      throw new UncheckedIOException("Writing a snapshot", e);
+      throw new UncheckedIOException("Failed to write a snapshot", e);
     }
     unplaced = null;
     deleteAllEntriesStartingFrom(index + 1);

@@ -44,11 +44,11 @@ final class Truncation {
         throw DamagedLogException.newer(file, note.getInt(8), FORMAT_VERSION);
       }
       if (note.getLong(0) != MAGIC || note.getInt(CRC_AT) != Checksum.of(note, 0, CRC_AT)) {
-        throw DamagedLogException.in(file, "the note of an unfinished truncation is damaged");
+        throw DamagedLogException.in(file, "the truncation marker is damaged");
       }
       return note.getLong(12);
     } catch (EOFException e) {
-      throw DamagedLogException.in(file, "the note of an unfinished truncation is incomplete");
+      throw DamagedLogException.in(file, "the truncation marker is incomplete");
     }
   }
 }

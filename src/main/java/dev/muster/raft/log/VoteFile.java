@@ -51,7 +51,7 @@ final class VoteFile implements Closeable {
     try {
       VoteFile opened = new VoteFile(slots, in.readLong(), Util.readAddress(in));
       if (slots.damaged()) {
-        LOG.warnf("%s: one of the two copies was incomplete; taking the other", file);
+        LOG.warnf("%s: one of the two copies is incomplete; using the other", file);
         slots.writeBothForced(slots.value());
       }
       return opened;

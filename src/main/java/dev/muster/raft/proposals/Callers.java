@@ -72,13 +72,13 @@ final class Callers {
       return;
     }
     unwritable.forEach( // without the command: what is in it is not for the log
-        (pending, why) -> LOG.error("a command cannot be encoded, and was refused", why));
+        (pending, why) -> LOG.error("Rejected a command that cannot be encoded", why));
     completions.execute(
         () ->
             unwritable.forEach(
                 (pending, why) ->
                     pending.outcome.completeExceptionally(
                         new IllegalStateException(
-                            "the command cannot be encoded; nothing has happened", why))));
+                            "The command cannot be encoded and was not applied.", why))));
   }
 }

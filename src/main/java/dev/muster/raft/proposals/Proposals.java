@@ -120,11 +120,12 @@ public final class Proposals implements AutoCloseable {
     lock.lock();
     try {
       if (closed) {
-        refusal = "this node is shutting down";
+        refusal = "This node is shutting down.";
       } else if (backlog.add(pending)) {
         work.signal();
       } else {
-        refusal = Backlog.WAITING_MAX + " commands are waiting on this node already";
+        refusal =
+            "This node is overloaded: " + Backlog.WAITING_MAX + " commands are already queued.";
       }
     } finally {
       lock.unlock();
@@ -154,10 +155,7 @@ public final class Proposals implements AutoCloseable {
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     } catch (Throwable broken) {
-      halt.halt(
-          Halt.Reason.BUG,
-          "the thread that hands this node's commands to the leader failed: " + broken,
-          broken);
+      halt.halt(Halt.Reason.BUG, "The proposal thread failed: " + broken, broken);
     }
   }
 
@@ -165,7 +163,7 @@ public final class Proposals implements AutoCloseable {
     try {
       return outlet.handOver(batch.entry);
     } catch (RuntimeException failed) {
-      LOG.warn("could not hand an entry to the leader; trying again", failed);
+      LOG.warn("Failed to forward an entry to the leader; retrying", failed);
       return false;
     }
   }
@@ -261,7 +259,8 @@ public final class Proposals implements AutoCloseable {
     if (done != null) {
       callers.answer(done, step.replies(), step.states());
     }
-    callers.giveUp(lost, UNKNOWN, "this node had to start a new incarnation");
+    callers.giveUp(
+        lost, UNKNOWN, "This node had to restart its proposer. The command may have been applied.");
   }
 
   /**
@@ -290,12 +289,16 @@ public final class Proposals implements AutoCloseable {
     for (Batch batch : included) {
       @Nullable List<Reply> replies = known.answersTo(batch.tag.sequence());
       if (replies == null) {
-        callers.giveUp(batch.members, UNKNOWN, "the answer was lost while this node caught up");
+        callers.giveUp(
+            batch.members,
+            UNKNOWN,
+            "The result was lost while this node caught up. The command may have been applied.");
       } else {
         callers.answer(batch, replies, Collections.nCopies(replies.size(), state));
       }
     }
-    callers.giveUp(lost, UNKNOWN, "this node had to start a new incarnation");
+    callers.giveUp(
+        lost, UNKNOWN, "This node had to restart its proposer. The command may have been applied.");
   }
 
   // ---- time and trouble
@@ -339,8 +342,12 @@ public final class Proposals implements AutoCloseable {
     } finally {
       lock.unlock();
     }
-    callers.giveUp(neverSent, NOT_DONE, "no leader with a majority took the command in time");
-    callers.giveUp(sent, UNKNOWN, "no majority confirmed the command in time; it may still happen");
+    callers.giveUp(
+        neverSent,
+        NOT_DONE,
+        "No leader with a quorum accepted the command in time. It was not applied.");
+    callers.giveUp(
+        sent, UNKNOWN, "A quorum did not confirm the command in time. It may still be applied.");
   }
 
   /** Refuses what waits, gives up on what is under way, and ends the sender. */
@@ -358,7 +365,7 @@ public final class Proposals implements AutoCloseable {
       lock.unlock();
     }
     sender.interrupt();
-    callers.giveUp(neverSent, NOT_DONE, "this node is shutting down");
-    callers.giveUp(sent, UNKNOWN, "this node is shutting down; the command may still happen");
+    callers.giveUp(neverSent, NOT_DONE, "This node is shutting down.");
+    callers.giveUp(sent, UNKNOWN, "This node is shutting down. The command may still be applied.");
   }
 }

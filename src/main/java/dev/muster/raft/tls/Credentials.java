@@ -68,7 +68,7 @@ final class Credentials {
       Rehearsal.of(credentials.engine(true), credentials.engine(false));
     } catch (SSLException refused) {
       throw new IllegalArgumentException(
-          own + " would be refused by the other members: " + Refusals.reason(refused), refused);
+          own + " would be rejected by the other members: " + Refusals.reason(refused), refused);
     }
     return credentials;
   }
@@ -95,7 +95,7 @@ final class Credentials {
   private static IllegalArgumentException noCertificates(
       MemberFiles files, @Nullable Exception cause) {
     return new IllegalArgumentException(
-        "muster.cluster.tls.ca=" + files.ca() + " holds no certificates as PEM", cause);
+        "muster.cluster.tls.ca=" + files.ca() + " contains no PEM certificates", cause);
   }
 
   private static SSLContext context(KeyManagerFactory keys, TrustManagerFactory trusted)

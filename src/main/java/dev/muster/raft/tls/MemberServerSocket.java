@@ -120,7 +120,7 @@ final class MemberServerSocket extends ServerSocket {
     try {
       socket.close();
     } catch (IOException e) {
-      LOG.debugf(e, "closing %s", socket);
+      LOG.debugf(e, "Failed to close %s", socket);
     }
   }
 

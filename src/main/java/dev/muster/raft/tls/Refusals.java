@@ -25,7 +25,7 @@ final class Refusals {
       return;
     }
     LOG.warnf(
-        "No TLS with %s: %s (%d more since this was last said)",
+        "TLS handshake with %s failed: %s (%d similar messages suppressed)",
         socket.getRemoteSocketAddress(), reason(why), untold);
     quietUntilNanos = now + TELL_EVERY.toNanos();
     untold = 0;

@@ -33,7 +33,7 @@ final class Rehearsal {
     server.beginHandshake();
     for (int i = 0; isBusy(client) || isBusy(server); i++) {
       if (i == ROUNDS_MAX) {
-        throw new SSLException("the handshake does not end");
+        throw new SSLException("The TLS handshake did not complete");
       }
       rehearsal.pass(client, up, server);
       rehearsal.pass(server, down, client);

@@ -43,7 +43,7 @@ public final class RenewedCredentials {
   public static RenewedCredentials of(MemberFiles files) {
     try {
       RenewedCredentials credentials = new RenewedCredentials(files, read(files));
-      LOG.infof("TLS between members as %s", credentials.current);
+      LOG.infof("Cluster TLS uses the certificate %s", credentials.current);
       return credentials;
     } catch (IOException unreadable) {
       throw new IllegalArgumentException("muster.cluster.tls: " + told(unreadable), unreadable);
@@ -74,7 +74,8 @@ public final class RenewedCredentials {
       judged = contents;
       judge(contents);
     } else if (current.endsSoon(now)) {
-      complain(files.certificate() + " is not renewed, and refused by the others after its end");
+      complain(
+          files.certificate() + " has not been renewed; other members reject it once it expires");
     } else {
       complaint = ""; // the next one is told, also if it is the same
     }
@@ -84,7 +85,7 @@ public final class RenewedCredentials {
     try {
       current = Credentials.of(files, contents);
       complaint = "";
-      LOG.infof("TLS between members from now on as %s", current);
+      LOG.infof("Cluster TLS switched to the certificate %s", current);
     } catch (IllegalArgumentException wrong) {
       complain(String.valueOf(wrong.getMessage()));
     }
@@ -94,7 +95,7 @@ public final class RenewedCredentials {
   private void complain(String what) {
     if (!what.equals(complaint)) {
       complaint = what;
-      LOG.errorf("%s. TLS between members goes on as %s", what, current);
+      LOG.errorf("%s. Cluster TLS continues with the certificate %s", what, current);
     }
   }
 

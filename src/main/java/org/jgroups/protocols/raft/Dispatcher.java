@@ -114,7 +114,7 @@ final class Dispatcher {
     if (known != null && !known.equals(from)) {
       raft.getLog()
           .error(
-              "%s: ignored %s, which acts as the leader of term %d, led by %s",
+              "%s: ignored %s, which claims to be the leader for term %d; the leader is %s",
               raft.raftId(), from, raft.currentTerm(), known);
       return false;
     }

@@ -133,12 +133,13 @@ final class Election {
     if (raft.recovery().isAbstaining()) {
       return raft.last_appended == 0
           ? "first start: waiting for all members, missing " + names
-          : "this member's first data was lost or is incomplete: waiting for a leader or all"
+          : "this member's data was lost or is incomplete: waiting for a leader or all"
               + " members, missing "
               + names;
     }
     if (!abstainers.isEmpty()) {
-      return "%s may not vote, having lost or not yet received its data: waiting for all members, missing %s"
+      return ("%s cannot vote because its data was lost or not yet received: waiting for all"
+              + " members, missing %s")
           .formatted(String.join(", ", abstainers), names);
     }
     return raft.liveMembers().size() < raft.majority()
@@ -183,12 +184,12 @@ final class Election {
       if (raft.liveMembers().size() >= raft.majority()) {
         return false;
       }
-      raft.getLog().warn("%s: steps down: a majority is silent", raft.raftId());
+      raft.getLog().warn("%s: stepping down because a majority is not responding", raft.raftId());
       return true;
     }
     boolean silent = now - raft.leaderHeardNanos() > SILENCE_NANOS;
     if (silent) {
-      raft.getLog().warn("%s: leader %s is silent", raft.raftId(), leader);
+      raft.getLog().warn("%s: leader %s is not responding", raft.raftId(), leader);
     }
     return silent || !raft.liveMembers().contains(leader);
   }
@@ -369,7 +370,7 @@ final class Election {
     } else if (!known.equals(leader)) {
       raft.getLog()
           .error(
-              "%s: ignored %s, which names %s the leader of term %d, led by %s",
+              "%s: ignored %s, which reports %s as the leader for term %d; the leader is %s",
               raft.raftId(), from, leader, raft.currentTerm(), known);
     }
   }

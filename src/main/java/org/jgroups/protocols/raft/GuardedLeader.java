@@ -167,7 +167,8 @@ final class GuardedLeader extends RaftImpl {
     guarded
         .getLog()
         .error(
-            "%s: %s says that it has committed entry %d, but the log of this leader ends at %d: ignored until it starts again",
+            "%s: %s reports commit index %d, but the leader's log ends at %d; ignoring that"
+                + " member until it restarts",
             guarded.raftId(), peer.raftId, index, guarded.last_appended);
     heartbeat(peer, now);
   }

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The numbers of faults beside the overrides are those of the list in {@code docs/raft.md}.
  */
 @NullMarked
-@MBean(description = "Raft, guarded")
+@MBean(description = "Raft with additional safety checks")
 public class GuardedRaft extends SingleThreadedRaft {
 
   /** The longest entry that may be proposed. */
@@ -129,7 +129,7 @@ public class GuardedRaft extends SingleThreadedRaft {
   public boolean propose(byte[] entry, long expectedTerm) {
     if (entry.length > ENTRY_BYTES_MAX) {
       throw new IllegalArgumentException(
-          "an entry may have " + ENTRY_BYTES_MAX + " bytes, but has " + entry.length);
+          "An entry must be at most " + ENTRY_BYTES_MAX + " bytes, but has " + entry.length);
     }
     if (!accepting || isHalted() || !isLeader() || currentTerm() != expectedTerm) {
       return false;
@@ -209,11 +209,12 @@ public class GuardedRaft extends SingleThreadedRaft {
   @Override
   public void start() throws Exception {
     if (!(log_impl instanceof DurableLog) || machine == null || !recovery.hasAbstention()) {
-      throw new IllegalStateException("log, machine and abstention must be set before the start");
+      throw new IllegalStateException(
+          "The log, state machine and abstention must be set before starting.");
     }
     if (!members().contains(raft_id)) {
       throw new IllegalStateException(
-          "the id of this node, '" + raft_id + "', must be one of the members " + members());
+          "This node's id, '" + raft_id + "', must be one of the members " + members());
     }
     memberOrder = members().stream().sorted().toList();
     if (!recovery.isRecovered()) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * to all others until the attempt times out, and a majority that is whole finds no leader.
  */
 @NullMarked
-@MBean(description = "TCP, guarded")
+@MBean(description = "TCP transport for Raft members")
 public class GuardedTcp extends TCP {
 
   /** What is to be sent first once there is a connection. Guarded by itself. */
@@ -59,7 +59,8 @@ public class GuardedTcp extends TCP {
     try {
       getThreadFactory().newThread(() -> connect(dest, queue), "connect").start();
     } catch (OutOfMemoryError noThread) {
-      throw new IOException("no thread to connect with", noThread); // the next message tries again
+      throw new IOException(
+          "Cannot start a thread for the connection.", noThread); // the next message tries again
     }
   }
 

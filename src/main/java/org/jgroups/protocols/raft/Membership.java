@@ -143,7 +143,8 @@ final class Membership {
         present.warned = true;
         raft.getLog()
             .error(
-                "%s: two processes go by the name %s, or one was started again within %d ms; the second one is ignored until the first is silent",
+                "%s: two processes use the member name %s, or one restarted within %d ms;"
+                    + " ignoring the second until the first stops responding",
                 raft.raftId(), member, TimeUnit.NANOSECONDS.toMillis(SUCCESSION_NANOS));
       }
       return false;

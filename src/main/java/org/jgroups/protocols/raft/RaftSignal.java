@@ -67,7 +67,8 @@ public final class RaftSignal extends RaftHeader {
           return kind;
         }
       }
-      throw new IOException("no signal has the code " + code + ": sent by a newer version?");
+      throw new IOException(
+          "Unknown signal code " + code + ". The sender may be running a newer version.");
     }
   }
 

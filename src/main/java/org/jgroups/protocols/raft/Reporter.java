@@ -32,7 +32,7 @@ final class Reporter {
 
   /** Any thread. */
   RaftStatus status() {
-    return Objects.requireNonNull(status, "not started");
+    return Objects.requireNonNull(status, "Raft has not started.");
   }
 
   /** Asks the log for its size, which is too dear for every round. */

@@ -50,7 +50,7 @@ abstract class SingleThreadedRaft extends RAFT {
     post(last);
     try {
       if (!ended.await(STOP_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
-        getLog().warn("%s: Raft's thread did not end", raft_id);
+        getLog().warn("%s: the Raft thread did not stop", raft_id);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -112,19 +112,20 @@ abstract class SingleThreadedRaft extends RAFT {
   /** Fault 1: a read that commits without a majority. Reads are the ledger's. */
   @Override
   public CompletableFuture<byte[]> getAsync(byte[] buf, int offset, int length, Options options) {
-    throw new UnsupportedOperationException("there is no read-only path: see Ledger.fresh");
+    throw new UnsupportedOperationException(
+        "Read-only commands are not supported. Use Ledger.fresh.");
   }
 
   /** Fault 9: its futures fail although the entry may be committed. */
   @Override
   public CompletableFuture<byte[]> setAsync(
       byte[] buf, int offset, int length, boolean internal, Options options) {
-    throw new UnsupportedOperationException("use propose");
+    throw new UnsupportedOperationException("Use propose instead.");
   }
 
   @Override
   protected CompletableFuture<byte[]> changeMembers(String name, InternalCommand.Type type) {
-    throw new UnsupportedOperationException("the members are configured");
+    throw new UnsupportedOperationException("Dynamic membership changes are not supported.");
   }
 
   /** Has Raft's thread do something. */

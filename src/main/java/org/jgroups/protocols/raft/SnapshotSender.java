@@ -82,7 +82,7 @@ final class SnapshotSender {
                   .putHeader(raft.getId(), header));
     } catch (IOException gone) {
       // Replaced by a newer one meanwhile, most likely. A disk that fails shows in the log too.
-      raft.getLog().warn("snapshot %d cannot be read, beginning again: %s", index(), gone);
+      raft.getLog().warn("Cannot read snapshot %d; restarting the transfer: %s", index(), gone);
       raft.post(
           () -> {
             if (peer.snapshot == this) {

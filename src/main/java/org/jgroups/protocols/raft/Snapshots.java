@@ -89,7 +89,7 @@ final class Snapshots {
     }
     if (raft.isReceivingSnapshot()) {
       return CompletableFuture.failedFuture(
-          new IllegalStateException("the leader's snapshot is arriving"));
+          new IllegalStateException("A snapshot is being received from the leader."));
     }
     long index = raft.commitIndex();
     DurableLog log = raft.durableLog();
@@ -160,7 +160,7 @@ final class Snapshots {
   private void failed(NoSpaceException full, CompletableFuture<Long> future) {
     running = null;
     notBeforeNanos = raft.nanoTime() + RETRY_NANOS;
-    raft.getLog().error("%s: no snapshot: %s", raft.raftId(), full.getMessage());
+    raft.getLog().error("%s: cannot create a snapshot: %s", raft.raftId(), full.getMessage());
     future.completeExceptionally(full);
   }
 

@@ -173,7 +173,7 @@ class KeyCommandTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"kms wrap,whole path", "/no/such/program,there is no program", "{},chmod +x"})
+  @CsvSource({"kms wrap,absolute path", "/no/such/program,does not exist", "{},chmod +x"})
   void saysWhatIsWrongWithAProgram(String command, String what) throws IOException {
     Path file = Files.createFile(folder.resolve("not-executable"));
     assertFalse(Files.isExecutable(file));

@@ -182,7 +182,7 @@ class ClaimsTest {
 
     CoordinationException refusal =
         refused(Reason.NOT_ACQUIRED, claims.withdraw(List.of(A), two, SyncWorld.REQUEST));
-    assertEquals("lock 'a' is held by 'session " + one + "'", refusal.getMessage());
+    assertEquals("The lock 'a' is held by 'session " + one + "'.", refusal.getMessage());
     assertEquals(0, refusal.members().get("waiters"), "who has left waits no longer");
     assertEquals(List.of(), world.waiters(A));
   }
@@ -365,7 +365,9 @@ class ClaimsTest {
             Reason.NOT_HELD,
             claims.proclaim(election, two, null, new Claim(1, "", Bytes.utf8("\"usurper\""))));
     assertTrue(
-        refusal.getMessage().endsWith("waits for election 'scheduler' and does not hold it"));
+        refusal
+            .getMessage()
+            .endsWith("is waiting for election 'scheduler' and does not hold it yet."));
     refused(
         Reason.STALE_TOKEN,
         claims.proclaim(election, one, term - 1, new Claim(1, "", Bytes.utf8("\"old\""))));

@@ -69,13 +69,13 @@ class SeveralClaimsTest {
     get(claims.claim(all(A, B), one, true));
 
     assertEquals(
-        "the session waits for lock 'a' to write, lock 'b' to write, and asks for lock 'a' to read"
-            + " now; others may wait behind it: release first",
+        "The session is waiting for lock 'a' in write mode, lock 'b' in write mode, but now"
+            + " requests lock 'a' in read mode. Release the existing claim first.",
         refused(Reason.CLAIM_DIFFERS, claims.claim(SyncWorld.one(A, Claim.shared()), one, true))
             .getMessage());
     assertEquals(
-        "the session holds lock 'a', has nothing of lock 'b': release them, and acquire all of them"
-            + " together",
+        "The session holds lock 'a', has no claim on lock 'b'. Release the locks, then acquire"
+            + " them together.",
         refused(Reason.CLAIM_DIFFERS, claims.claim(all(A, B), holder, true)).getMessage());
   }
 
@@ -139,7 +139,7 @@ class SeveralClaimsTest {
     CoordinationException refusal =
         refused(Reason.NOT_ACQUIRED, claims.claim(one(B, Claim.exclusive()), world.open(), false));
 
-    assertEquals("lock 'b' is held by nobody, and 1 waits for it", refusal.getMessage());
+    assertEquals("The lock 'b' has no holder, with 1 waiter.", refusal.getMessage());
   }
 
   @Test

@@ -521,8 +521,8 @@ class AccessResourceTest {
 
   @ParameterizedTest
   @CsvSource({
-    "read,    /namespaces/x, true,  the role 'reader' gives read on /",
-    "publish, /namespaces/x, false, none of the roles reader gives publish on /namespaces/x",
+    "read,    /namespaces/x, true,  Role 'reader' grants read on /.",
+    "publish, /namespaces/x, false, None of the assigned roles (reader) grants publish on /namespaces/x.",
   })
   void explainsItsDecisions(String verb, String on, boolean allowed, String why) {
     String name = name("asked");

@@ -241,7 +241,7 @@ class BodiesTest {
                 + "\r\n\r\n"
                 + json);
     assertTrue(answer.startsWith("HTTP/1.1 400"), answer);
-    assertTrue(answer.contains("the field 'description' needs a text"), answer);
+    assertTrue(answer.contains("The field 'description' must be a string."), answer);
   }
 
   @Test

@@ -163,7 +163,9 @@ class BulkResourceTest {
         .body("results[" + (renewed + 1) + "].problem.code", equalTo("unknown-field"))
         .body("results[" + (renewed + 1) + "].problem.field", equalTo("tll"))
         .body("results[" + (renewed + 2) + "].problem.code", equalTo("invalid-json"))
-        .body("results[" + (renewed + 2) + "].problem.detail", equalTo("not the shape needed"))
+        .body(
+            "results[" + (renewed + 2) + "].problem.detail",
+            equalTo("The JSON does not have the expected structure"))
         .body("results[" + (renewed + 3) + "].problem.field", equalTo("service"));
   }
 

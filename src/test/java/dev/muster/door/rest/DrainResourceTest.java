@@ -315,7 +315,7 @@ class DrainResourceTest extends WaitingRequests {
       confirm("s1", Long.MAX_VALUE)
           .statusCode(400)
           .body("code", equalTo("invalid-field"))
-          .body("detail", containsString("the newest is "));
+          .body("detail", containsString("The latest is "));
       confirm("s1", -1).statusCode(400).body("code", equalTo("invalid-field"));
     }
   }

@@ -33,7 +33,8 @@ class InTurnTest {
     Problem refused =
         assertThrows(Problem.class, () -> run(() -> Uni.createFrom().item(Answer.of(200))));
     assertEquals(
-        "2 searches are under way on this node: try again", String.valueOf(refused.getMessage()));
+        "This node is already running 2 searches. Try again later.",
+        String.valueOf(refused.getMessage()));
     first.cancel();
     run(() -> Uni.createFrom().item(Answer.of(200)));
   }

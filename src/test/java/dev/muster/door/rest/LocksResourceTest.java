@@ -234,7 +234,8 @@ class LocksResourceTest {
     problem(one.with("{\"mode\":\"write\"}").put(world.claim("orders", one)), 409, "claim-differs")
         .body(
             "detail",
-            startsWith("the session holds lock 'orders' to read, and asks for lock 'orders' to"));
+            startsWith(
+                "The session holds lock 'orders' in read mode, but now requests lock 'orders' in"));
     Client writer = Client.open();
     problem(writer.with().put(world.claim("orders", writer)), 409, "not-acquired");
   }

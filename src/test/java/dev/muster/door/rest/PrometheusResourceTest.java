@@ -188,11 +188,11 @@ class PrometheusResourceTest extends WaitingRequests {
 
   @ParameterizedTest
   @CsvSource({
-    "?service=cart, 400, invalid-parameter, goes with 'namespace'",
+    "?service=cart, 400, invalid-parameter, requires 'namespace'",
     "?namespace=none-such, 404, unknown-namespace, does not exist",
     "?namespace=a%20b, 400, invalid-name, name has 1 to 128",
     "?zone=a, 400, unknown-parameter, Supported parameters:",
-    "?tag=, 400, invalid-parameter, is a tag"
+    "?tag=, 400, invalid-parameter, must be a comma-separated list"
   })
   void saysWhatIsWrong(String query, int status, String code, String detail) {
     given()

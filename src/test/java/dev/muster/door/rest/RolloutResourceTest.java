@@ -220,7 +220,9 @@ class RolloutResourceTest extends WaitingRequests {
     List<CompletableFuture<HttpResponse<String>>> waiting =
         List.of(poll(etag, "a"), poll(etag, "b"), poll(etag, "c"));
     awaitParked(3);
-    begin("?count=4", "max: 2").statusCode(400).body("detail", containsString("only 3 clients"));
+    begin("?count=4", "max: 2")
+        .statusCode(400)
+        .body("detail", containsString("only 3 named client(s)"));
     begin("?count=2", "max: 2").statusCode(201);
     given().get(rollout).then().body("rollout.clients", hasSize(2));
     Http.await("two are told", () -> waiting.stream().filter(each -> each.isDone()).count() == 2);

@@ -89,7 +89,7 @@ class SessionsResourceTest {
   @ValueSource(longs = {-1, Long.MAX_VALUE, Long.MIN_VALUE})
   void tellsALimitInTheUnitThatWasSent(long seconds) {
     problem(json("{\"ttlSeconds\":" + seconds + "}").post(SESSIONS), 400, "limit-exceeded")
-        .body("detail", equalTo("session.ttl is " + seconds + " s; allowed is 2 to 86400"))
+        .body("detail", equalTo("session.ttl is " + seconds + " s, but must be 2 to 86400."))
         .body("min", equalTo(2))
         .body("max", equalTo(86_400));
   }

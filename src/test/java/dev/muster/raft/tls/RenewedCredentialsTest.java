@@ -130,7 +130,7 @@ class RenewedCredentialsTest {
         credentials.look(Instant.now().plus(DAY).minusSeconds(60));
       }
       assertEquals(1, log.told.size(), log.told::toString);
-      assertTrue(log.told.get(0).contains("is not renewed"), log.told::toString);
+      assertTrue(log.told.get(0).contains("has not been renewed"), log.told::toString);
     }
   }
 

@@ -275,7 +275,7 @@ class FaultyMemberTest {
     wouldVote(full, b, true);
     assertEquals(0, full.raft.currentTerm());
     assertEquals(
-        "b may not vote, having lost or not yet received its data: waiting for all members,"
+        "b cannot vote because its data was lost or not yet received: waiting for all members,"
             + " missing c",
         full.guarded().election().waitsFor());
     wouldVote(full, b, false);
