@@ -3,7 +3,7 @@ package dev.muster.config;
 import dev.muster.config.Schemas.Schema;
 import dev.muster.config.Schemas.Scope;
 import dev.muster.core.Node;
-import dev.muster.format.Document;
+import dev.muster.format.Documents;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.Problem;
@@ -20,23 +20,29 @@ import org.jspecify.annotations.Nullable;
 final class Checks {
   /** A content that is parsed once, whatever the number of schemas that cover it. */
   private static final class Reading {
+    private final String item;
     private final Content content;
     private final Format format;
-    private @Nullable Document document;
+    private @Nullable Documents documents;
 
     private Reading(String item, Content content) {
+      this.item = item;
       this.content = content;
       this.format = content.format(item);
     }
 
     /** Throws a {@link FormatException} if it is not well-formed. */
-    private Document document() {
-      Document known = document;
-      if (known == null) {
-        known = Document.parse(format, content.utf8());
-        document = known;
+    private Documents documents() {
+      if (documents == null) {
+        documents = content.documents(item);
       }
-      return known;
+      return documents;
+    }
+
+    /** Whether this is a {@code .conf} file of another program, which is not HOCON. */
+    private boolean isPlainText() {
+      return content.requiredFormat(item) != format
+          && !Syntax.check(format, content.type(), content.data().array()).isEmpty();
     }
   }
 
@@ -49,26 +55,25 @@ final class Checks {
 
   // ---- syntax
 
-  /** Why the content is not of its format; absent if it is. */
+  /**
+   * Checks imported or restored content. Unlike an empty request body, which is usually a mistake,
+   * an empty JSON or XML item is legitimate here: Apollo and Consul have them.
+   */
+  static Outcome.@Nullable Refused syntaxUnlessBlank(String item, Content content) {
+    return content.isBlank() ? null : syntax(item, content);
+  }
+
+  /** Returns the syntax errors as a rejection, or null if there are none. */
   static Outcome.@Nullable Refused syntax(String item, Content content) {
-    Format format = content.format(item);
-    if (!format.isText()) {
-      return null;
-    }
-    List<Problem> problems;
-    try {
-      problems = Syntax.check(format, content.utf8());
-    } catch (FormatException e) {
-      problems = e.problems();
-    }
+    Format format = content.requiredFormat(item);
+    List<Problem> problems = Syntax.check(format, content.type(), content.data().array());
     if (problems.isEmpty()) {
       return null;
     }
-    Problem first = problems.get(0);
+
     return new Outcome.Refused(
         Outcome.Reason.INVALID_CONTENT,
-        "this is not %s: line %d, column %d: %s"
-            .formatted(format, first.line(), first.column(), first.message()),
+        "Invalid %s. %s".formatted(format, problems.get(0)),
         -1,
         Map.of("format", format.contentType(), "problems", problems));
   }
@@ -89,7 +94,7 @@ final class Checks {
     Violation first = violations.get(0);
     return new Outcome.Refused(
         Outcome.Reason.SCHEMA_VIOLATION,
-        "the content violates the schema of '%s': %s%s"
+        "The content violates the schema of '%s': %s%s"
             .formatted(
                 first.schema(),
                 first.line() == 0 ? "" : "line " + first.line() + ": ",
@@ -109,7 +114,7 @@ final class Checks {
   private static List<Violation> violations(Schema schema, SchemaCheck check, Reading reading) {
     Content content = reading.content;
     Format format = reading.format;
-    if (!format.isStructured() || format == Format.XML) {
+    if (!format.isStructured() || format == Format.XML || reading.isPlainText()) {
       return schema.scope() == Scope.PREFIX
           ? List.of()
           : List.of(
@@ -117,13 +122,12 @@ final class Checks {
                   schema.target(),
                   "",
                   0,
-                  "Its type is "
+                  "A schema applies to JSON, YAML, TOML, HOCON or properties, not to "
                       + content.type()
-                      + "; what a schema of an item covers is JSON, YAML, TOML, HOCON or"
-                      + " properties."));
+                      + "."));
     }
     try {
-      return check.check(reading.document()).stream().map(found -> of(schema, found)).toList();
+      return check.check(reading.documents()).stream().map(found -> of(schema, found)).toList();
     } catch (FormatException uncheckable) {
       return uncheckable.problems().stream()
           .map(problem -> new Violation(schema.target(), "", problem.line(), problem.message()))

@@ -154,6 +154,36 @@ public class Configs {
     return publisher.fault(state, namespace, item, content, metadata);
   }
 
+  /** Validates an imported item like {@link #fault}, but allows empty JSON and XML. */
+  public Outcome.@Nullable Refused validateImported(
+      State state, String namespace, String item, Content content, ItemMetadata metadata) {
+    return publisher.validateImported(state, namespace, item, content, metadata);
+  }
+
+  /**
+   * Returns why this node cannot encrypt secrets for the namespace, or null if it can. May block.
+   */
+  public @Nullable String encryptionError(State state, String namespace) {
+    return publisher.encryptionError(state, namespace);
+  }
+
+  /** Publishes an item that passed {@link #validateImported}. An existing secret stays secret. */
+  public CompletableFuture<Outcome> putImported(
+      String namespace,
+      String item,
+      Content content,
+      ItemMetadata metadata,
+      Publication publication,
+      Precondition precondition) {
+
+    return publisher.publish(
+        namespace,
+        item,
+        Edits.put(namespace, item, content, MetadataChange.to(metadata)),
+        publication,
+        precondition);
+  }
+
   /** Sets an item's content and type; its metadata stays. */
   public CompletableFuture<Outcome> put(
       String namespace,
@@ -196,12 +226,13 @@ public class Configs {
   /**
    * Applies a JSON merge patch (RFC 7396) to an item of JSON or YAML.
    *
-   * @param patch refused if it is no JSON
+   * @param line selects a document; see {@link dev.muster.format.Documents}
    */
   public CompletableFuture<Outcome> patch(
       String namespace,
       String item,
       byte[] patch,
+      int line,
       Publication publication,
       Precondition precondition) {
     return Work.run(Work.isLarge(patch.length), () -> Syntax.check(Format.JSON, patch))
@@ -211,26 +242,31 @@ public class Configs {
                     ? publisher.publish(
                         namespace,
                         item,
-                        Edits.patch(publisher, namespace, item, patch),
+                        Edits.patch(publisher, namespace, item, patch, line),
                         publication,
                         precondition)
                     : CompletableFuture.completedFuture(
                         new Outcome.Refused(
                             Outcome.Reason.INVALID_PATCH,
-                            "the patch is not JSON: " + problems.get(0),
+                            "The patch is not valid JSON. " + problems.get(0),
                             -1,
                             Map.of("problems", problems))));
   }
 
-  /** Sets one property of an item of properties, YAML or JSON; all else stays as it is written. */
+  /**
+   * Sets one property of a properties, YAML or JSON item, preserving the rest of the text.
+   *
+   * @param line selects a document; see {@link dev.muster.format.Documents}
+   */
   public CompletableFuture<Outcome> setProperty(
       String namespace,
       String item,
       String key,
       String value,
+      int line,
       Publication publication,
       Precondition precondition) {
-    Edit edit = Edits.property(publisher, namespace, item, key, value);
+    Edit edit = Edits.property(publisher, namespace, item, key, value, line);
     return publisher.publish(namespace, item, edit, publication, precondition);
   }
 
@@ -239,9 +275,10 @@ public class Configs {
       String namespace,
       String item,
       String key,
+      int line,
       Publication publication,
       Precondition precondition) {
-    Edit edit = Edits.removal(publisher, namespace, item, key);
+    Edit edit = Edits.removal(publisher, namespace, item, key, line);
     return publisher.publish(namespace, item, edit, publication, precondition);
   }
 
@@ -277,9 +314,7 @@ public class Configs {
     }
     Node item = asItem(state.tree().find(path));
     if (item == null) {
-      return Writes.refuse(
-          Outcome.Reason.UNKNOWN_ITEM,
-          "there is no item '" + name(path) + "' in the namespace '" + namespace + "'");
+      return new Writes.Decision.Answer(Edits.unknown(namespace, name(path)).why());
     }
     Outcome.@Nullable Refused underWay = Rollouts.inTheWay(state, namespace, name(path));
     if (underWay != null) {

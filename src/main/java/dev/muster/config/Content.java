@@ -1,16 +1,17 @@
 package dev.muster.config;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.muster.core.Bytes;
 import dev.muster.core.LimitExceededException;
 import dev.muster.core.Limits;
 import dev.muster.core.Node;
+import dev.muster.format.Documents;
 import dev.muster.format.Encoding;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import java.nio.charset.Charset;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What an item holds.
@@ -40,7 +41,12 @@ public record Content(String type, Bytes data, boolean isSealed) {
               + TOKEN
               + "|\"[\\x20\\x21\\x23-\\x5B\\x5D-\\x7E]{0,127}\")){0,8}");
 
-  /** Of what everybody may read who gets to see it. */
+  /** A {@code .conf} name other than a layer's. It may be HOCON, or belong to nginx or Redis. */
+  private static final Pattern GENERIC_CONF = Pattern.compile("(?!application[-+.]).*\\.(?i:conf)");
+
+  private static final Pattern BLANK = Pattern.compile("\\uFEFF?[ \\t\\r\\n]*");
+
+  /** Creates unencrypted content. */
   public Content(String type, Bytes data) {
     this(type, data, false);
   }
@@ -60,21 +66,17 @@ public record Content(String type, Bytes data, boolean isSealed) {
    */
   Content checked() {
     if (!isType(type)) {
-      throw new InvalidMetadataException("contentType", "the content type is " + TYPE_RULE);
+      throw new InvalidMetadataException(
+          "contentType", "The content type must be " + TYPE_RULE + ".");
     }
     Limits.atMost("node.data", data.length(), Limits.NODE_DATA_BYTES_MAX, "bytes");
     return this;
   }
 
-  /**
-   * With the type that it is kept with: the one said, or, if that is {@link #TYPE_DEFAULT}, the one
-   * that the item's name stands for.
-   */
-  public static Content of(String saidType, String item, Bytes data) {
+  /** Creates content of the declared type, inferring it from the name if it is the default. */
+  public static Content of(String declaredType, String item, Bytes data) {
     return new Content(
-        saidType.equals(TYPE_DEFAULT)
-            ? Format.ofName(item).map(Format::contentType).orElse(saidType)
-            : saidType,
+        declaredType.equals(TYPE_DEFAULT) ? inferType(item).orElse(declaredType) : declaredType,
         data);
   }
 
@@ -94,9 +96,46 @@ public record Content(String type, Bytes data, boolean isSealed) {
    * item's extension.
    */
   public Format format(String item) {
-    Format said = Format.ofContentType(type);
-    boolean saysLittle = said == Format.TEXT || type.equals(TYPE_DEFAULT);
-    return saysLittle ? Format.ofName(item).filter(Format::isStructured).orElse(said) : said;
+    Format declared = Format.ofContentType(type);
+    return hasGenericType()
+        ? Format.ofName(item).filter(Format::isStructured).orElse(declared)
+        : declared;
+  }
+
+  /** Returns the content type that an item's extension implies. */
+  public static Optional<String> inferType(String item) {
+    return Format.ofName(item)
+        .map(format -> isGenericConf(item) ? Format.TEXT : format)
+        .map(Format::contentType);
+  }
+
+  /**
+   * Returns the format that the content must be valid in. A generic {@code .conf} only has to be
+   * text, but is still read as HOCON when a layer includes it or a caller asks for a property.
+   */
+  Format requiredFormat(String item) {
+    return hasGenericType() && isGenericConf(item) ? Format.TEXT : format(item);
+  }
+
+  private boolean hasGenericType() {
+    return type.equals(TYPE_DEFAULT) || Format.ofContentType(type) == Format.TEXT;
+  }
+
+  private static boolean isGenericConf(String item) {
+    return GENERIC_CONF.matcher(item.substring(item.lastIndexOf('/') + 1)).matches();
+  }
+
+  boolean isBlank() {
+    return BLANK.matcher(data.utf8()).matches();
+  }
+
+  /**
+   * Parses the content in its {@link #format}.
+   *
+   * @throws FormatException if it is malformed or not structured
+   */
+  public Documents documents(String item) {
+    return Documents.parse(format(item), utf8());
   }
 
   /**
@@ -106,16 +145,16 @@ public record Content(String type, Bytes data, boolean isSealed) {
    * @throws FormatException if the charset is unsupported or the data is invalid in it
    */
   public byte[] utf8() {
-    return charset().equals(UTF_8) ? data.array() : text().getBytes(UTF_8);
+    return Encoding.toUtf8(data.array(), charset());
   }
 
-  /**
-   * Decodes the data, keeping a byte order mark.
-   *
-   * @throws FormatException if the charset is unsupported or the data is invalid in it
-   */
-  public String text() {
-    return Encoding.decode(data.array(), charset());
+  /** Decodes the data, keeping a byte order mark. Returns null if it is encrypted or not text. */
+  public @Nullable String text() {
+    try {
+      return isSealed ? null : Encoding.decode(data.array(), charset());
+    } catch (FormatException binary) {
+      return null;
+    }
   }
 
   /**
@@ -125,7 +164,7 @@ public record Content(String type, Bytes data, boolean isSealed) {
     return new Content(type, Bytes.wrap(Encoding.encodeLike(data.array(), charset(), edited)));
   }
 
-  Charset charset() {
+  private Charset charset() {
     return Encoding.charset(type, data.array());
   }
 }

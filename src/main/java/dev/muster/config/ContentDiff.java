@@ -1,13 +1,10 @@
 package dev.muster.config;
 
-import dev.muster.format.Document;
+import dev.muster.format.Documents;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.SemanticDiff;
 import dev.muster.format.TextDiff;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * What differs between two contents of an item, or one and nothing.
  *
  * @param same whether they are equal, byte by byte and in their content types
- * @param lines absent if one of them is no UTF-8 text
+ * @param lines absent if one of them is not text
  * @param keys absent if one of them has no properties, or cannot be read as what it says it is
  */
 public record ContentDiff(
@@ -41,17 +38,7 @@ public record ContentDiff(
   }
 
   private static @Nullable String text(@Nullable Content content) {
-    if (content == null) {
-      return "";
-    }
-    try {
-      return StandardCharsets.UTF_8
-          .newDecoder()
-          .decode(ByteBuffer.wrap(content.data().array()))
-          .toString();
-    } catch (CharacterCodingException binary) {
-      return null;
-    }
+    return content == null ? "" : content.text();
   }
 
   private static @Nullable List<SemanticDiff.KeyChange> keys(
@@ -61,18 +48,14 @@ public record ContentDiff(
     }
     try {
       return SemanticDiff.between(
-          before == null ? nothing() : document(item, before),
-          after == null ? nothing() : document(item, after));
+          before == null ? nothing() : before.documents(item),
+          after == null ? nothing() : after.documents(item));
     } catch (FormatException withoutProperties) {
       return null;
     }
   }
 
-  private static Document document(String item, Content content) {
-    return Document.parse(content.format(item), content.data().array());
-  }
-
-  private static Document nothing() {
-    return Document.parse(Format.PROPERTIES, new byte[0]);
+  private static Documents nothing() {
+    return Documents.parse(Format.PROPERTIES, new byte[0]);
   }
 }

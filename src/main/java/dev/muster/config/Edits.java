@@ -3,6 +3,7 @@ package dev.muster.config;
 import dev.muster.core.Node;
 import dev.muster.core.State;
 import dev.muster.format.Document;
+import dev.muster.format.Documents;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.MergePatch;
@@ -82,13 +83,13 @@ final class Edits {
           return new Impossible(
               new Outcome.Refused(
                   Outcome.Reason.UNKNOWN_RELEASE,
-                  "release %d of '%s' %s"
+                  "Release %d of '%s' %s."
                       .formatted(
                           number,
                           name,
                           release == null
-                              ? "does not exist, or is not kept any more"
-                              : "is its deletion: there is no content to go back to"),
+                              ? "does not exist or is no longer retained"
+                              : "is a deletion and has no content to restore"),
                   number));
         }
         boolean isSecret = item != null && metadata(item).isSecret(); // and stays so
@@ -109,37 +110,44 @@ final class Edits {
   }
 
   /** What a merge patch makes of the content. */
-  static Edit patch(Publisher publisher, String namespace, String name, byte[] patch) {
+  static Edit patch(Publisher publisher, String namespace, String name, byte[] patch, int line) {
     return new PartEdit(
         publisher,
         namespace,
         name,
         patch.length,
         Format::isPatchable,
-        content -> Optional.of(MergePatch.apply(content, patch)));
+        documents -> Optional.of(MergePatch.apply(documents.at(line), patch)));
   }
 
   /** The content with one property set. */
   static Edit property(
-      Publisher publisher, String namespace, String name, String key, String value) {
+      Publisher publisher, String namespace, String name, String key, String value, int line) {
     return new PartEdit(
         publisher,
         namespace,
         name,
         value.length(),
         Format::isEditable,
-        content -> inPlace(SingleProperty.set(content, key, value)));
+        documents -> {
+          Document target = documents.forKey(key, line).orElseGet(() -> documents.at(line));
+          return inPlace(SingleProperty.set(target, key, value));
+        });
   }
 
   /** The content without one property. */
-  static Edit removal(Publisher publisher, String namespace, String name, String key) {
+  static Edit removal(Publisher publisher, String namespace, String name, String key, int line) {
     return new PartEdit(
         publisher,
         namespace,
         name,
         0,
         Format::isEditable,
-        content -> SingleProperty.remove(content, key).flatMap(Edits::inPlace));
+        documents ->
+            documents
+                .forKey(key, line)
+                .flatMap(document -> SingleProperty.remove(document, key))
+                .flatMap(Edits::inPlace));
   }
 
   private static Optional<MergePatch.Patched> inPlace(String text) {
@@ -154,7 +162,7 @@ final class Edits {
     return new Edit.Impossible(
         new Outcome.Refused(
             Outcome.Reason.UNKNOWN_ITEM,
-            "there is no item '" + name + "' in the namespace '" + namespace + "'"));
+            "Item '" + name + "' does not exist in namespace '" + namespace + "'."));
   }
 
   /**
@@ -169,7 +177,7 @@ final class Edits {
       String name,
       int changeBytes,
       Function<Format, Boolean> allowed,
-      Function<Document, Optional<MergePatch.Patched>> change)
+      Function<Documents, Optional<MergePatch.Patched>> change)
       implements Edit {
 
     @Override
@@ -183,17 +191,19 @@ final class Edits {
         return new Impossible(
             new Outcome.Refused(
                 Outcome.Reason.UNSUPPORTED_FORMAT,
-                "the item '" + name + "' is " + before.type() + "; publish its whole content",
+                "This edit is not supported for "
+                    + before.type()
+                    + ". Publish the whole file instead.",
                 -1,
                 Map.of("format", format.contentType())));
       }
       try {
-        MergePatch.Patched after = change.apply(Document.parse(format, before.utf8())).orElse(null);
+        MergePatch.Patched after = change.apply(before.documents(name)).orElse(null);
         if (after == null) {
           return new Impossible(
               new Outcome.Refused(
                   Outcome.Reason.UNKNOWN_PROPERTY,
-                  "the item '" + name + "' has no property with this key"));
+                  "Item '" + name + "' has no property with this key."));
         }
 
         return new Edition(

@@ -17,16 +17,16 @@ import org.pcollections.PSortedMap;
  * secret}.
  *
  * @param owner whom to ask; empty for none
- * @param description for people; empty for none
+ * @param description may contain line breaks and tabs; empty for none
  * @param labels by name
  * @param isSecret whether its content is kept sealed, and told to those only who may reveal it
  */
 public record ItemMetadata(
     String owner, String description, SortedMap<String, String> labels, boolean isSecret) {
   public static final String LABEL_NAME_RULE =
-      "1 to 63 letters, digits, '.', '_', '-' and '/' of ASCII, the first a letter or digit";
+      "1 to 63 letters, digits, '.', '_', '-' or '/' (ASCII), starting with a letter or digit";
   public static final String LABEL_VALUE_RULE =
-      "up to 128 letters, digits, '.', '_', '-', '/', ':' and '@' of ASCII";
+      "up to 128 letters, digits, '.', '_', '-', '/', ':' or '@' (ASCII)";
 
   public static final ItemMetadata NONE = new ItemMetadata("", "", Collections.emptySortedMap());
 
@@ -77,14 +77,17 @@ public record ItemMetadata(
    */
   ItemMetadata checked() {
     checkText(OWNER, owner, ConfigLimits.OWNER_BYTES_MAX);
-    checkText(DESCRIPTION, description, ConfigLimits.DESCRIPTION_BYTES_MAX);
+    checkText(
+        DESCRIPTION,
+        description.replaceAll("[\\t\\r\\n]", " "),
+        ConfigLimits.DESCRIPTION_BYTES_MAX);
     Limits.atMost("item.labels", labels.size(), ConfigLimits.LABELS_MAX, "labels");
     long bytes = 0;
     for (Map.Entry<String, String> label : labels.entrySet()) {
       String name = checkLabelName(label.getKey());
       if (!LABEL_VALUE.matcher(label.getValue()).matches()) {
         throw new InvalidMetadataException(
-            "labels." + name, "the value of a label is " + LABEL_VALUE_RULE);
+            "labels." + name, "A label value must be " + LABEL_VALUE_RULE + ".");
       }
       bytes += name.length() + label.getValue().length();
     }
@@ -108,7 +111,7 @@ public record ItemMetadata(
    */
   public static String checkLabelName(String name) {
     if (!LABEL_NAME.matcher(name).matches()) {
-      throw new InvalidMetadataException("labels", "the name of a label is " + LABEL_NAME_RULE);
+      throw new InvalidMetadataException("labels", "A label name must be " + LABEL_NAME_RULE + ".");
     }
     return name;
   }

@@ -17,9 +17,13 @@ public record MetadataChange(
 
   public static final MetadataChange NONE = new MetadataChange(null, null, null, null);
 
-  /** All of it, but what is secret stays so. */
+  /** Replaces all metadata. This can make an item secret, but never plain. */
   public static MetadataChange to(ItemMetadata metadata) {
-    return new MetadataChange(metadata.owner(), metadata.description(), metadata.labels(), null);
+    return new MetadataChange(
+        metadata.owner(),
+        metadata.description(),
+        metadata.labels(),
+        metadata.isSecret() ? true : null);
   }
 
   /** The metadata after the change; as it must be to be written. */

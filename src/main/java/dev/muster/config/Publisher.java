@@ -4,10 +4,12 @@ import dev.muster.config.Edit.Edition;
 import dev.muster.config.Schemas.Schema;
 import dev.muster.config.secret.SecretException;
 import dev.muster.config.secret.Secrets;
+import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
 import dev.muster.core.Guard;
 import dev.muster.core.Life;
+import dev.muster.core.Limits;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
@@ -93,16 +95,44 @@ final class Publisher {
   /** As {@link Configs#fault}. */
   Outcome.@Nullable Refused fault(
       State state, String namespace, String item, Content content, ItemMetadata metadata) {
-    content.checked();
-    metadata.checked();
-    Releases.of(namespace, item); // a name that is too long for its history is refused here
+    checkLimits(namespace, item, content, metadata);
     Outcome.@Nullable Refused fault = Checks.syntax(item, content);
     return fault != null
         ? fault
         : checks.schemas(namespace, item, Schemas.covering(state, namespace, item), content);
   }
 
-  /** Makes an edit, again and again while others are faster. */
+  /** See {@link Configs#validateImported}. */
+  Outcome.@Nullable Refused validateImported(
+      State state, String namespace, String item, Content content, ItemMetadata metadata) {
+    checkLimits(namespace, item, content, metadata);
+    if (metadata.isSecret()) {
+      Limits.atMost("secret.bytes", content.data().length(), Secrets.BYTES_MAX, "bytes");
+    }
+    Outcome.@Nullable Refused fault = Checks.syntaxUnlessBlank(item, content);
+    return fault != null
+        ? fault
+        : checks.schemas(namespace, item, Schemas.covering(state, namespace, item), content);
+  }
+
+  private static void checkLimits(
+      String namespace, String item, Content content, ItemMetadata metadata) {
+    content.checked();
+    metadata.checked();
+    Releases.of(namespace, item); // rejects a name that is too long for its history
+  }
+
+  /** Encrypts an empty value and discards the result, to test the keys. */
+  @Nullable String encryptionError(State state, String namespace) {
+    try {
+      secrets.seal(state, namespace, "", Bytes.EMPTY, new ArrayList<>(), new ArrayList<>());
+      return null;
+    } catch (SecretException e) {
+      return e.getMessage();
+    }
+  }
+
+  /** Applies an edit, retrying after concurrent writes. */
   CompletableFuture<Outcome> publish(
       String namespace,
       String item,
@@ -158,7 +188,7 @@ final class Publisher {
             : ItemMetadata.isSecret(item.attributes());
     if (isSecret && !edition.metadata().isSecret() && !reveals) {
       // Else whoever may not know it has the next one published in clear.
-      throw withheld(request.item, "only who may reveal it can say that it is none any more");
+      throw withheld(request.item, "making it a plain item requires the reveal permission");
     }
     PSortedMap<String, String> attributes =
         edition.metadata().in(TreePMap.singleton(Configs.CONTENT_TYPE, edition.content().type()));
@@ -198,14 +228,14 @@ final class Publisher {
       return held;
     }
     if (!reveals) {
-      throw withheld(name, "who may not reveal it can only replace it");
+      throw withheld(name, "editing part of it requires the reveal permission");
     }
     return held.with(secrets.open(state, namespace, name, held.data()), false);
   }
 
   static SecretException withheld(String item, String why) {
     return new SecretException(
-        SecretException.Reason.WITHHELD, "the item '" + item + "' is secret: " + why);
+        SecretException.Reason.WITHHELD, "Item '" + item + "' is secret: " + why + ".");
   }
 
   /**
@@ -238,7 +268,9 @@ final class Publisher {
       return null;
     }
     Outcome.@Nullable Refused fault =
-        edition.check() == Edit.Check.ALL ? Checks.syntax(request.item, edition.content()) : null;
+        edition.check() == Edit.Check.ALL
+            ? Checks.syntaxUnlessBlank(request.item, edition.content())
+            : null;
     return fault != null || edition.check() == Edit.Check.NOTHING
         ? fault
         : checks.schemas(request.namespace, request.item, schemas, edition.content());

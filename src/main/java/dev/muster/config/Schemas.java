@@ -253,7 +253,7 @@ public class Schemas {
           Node present = state.tree().find(path);
           if (present == null) {
             return Writes.refuse(
-                Outcome.Reason.UNKNOWN_SCHEMA, "there is no schema of '" + target + "'");
+                Outcome.Reason.UNKNOWN_SCHEMA, "No schema is set for '" + target + "'.");
           }
           Writes.@Nullable Decision refused =
               Preconditions.check(precondition, "the schema of '" + target + "'", present);

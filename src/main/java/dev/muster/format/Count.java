@@ -25,12 +25,13 @@ final class Count {
               place,
               "The values have more than "
                   + FormatLimits.VALUE_CHARS_MAX
-                  + " characters, aliases followed."));
+                  + " characters after expanding aliases."));
     }
   }
 
   static FormatException tooDeep(Span place) {
     return new FormatException(
-        Problem.at(place, "This is nested deeper than " + FormatLimits.DEPTH_MAX + " levels."));
+        Problem.at(
+            place, "The content is nested deeper than " + FormatLimits.DEPTH_MAX + " levels."));
   }
 }

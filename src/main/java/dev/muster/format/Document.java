@@ -66,6 +66,10 @@ public record Document(Format format, String text, int index, Value root) {
     return parse(format, text.getBytes(StandardCharsets.UTF_8));
   }
 
+  static List<Document> parseAll(Format format, String text) {
+    return parseAll(format, text.getBytes(StandardCharsets.UTF_8));
+  }
+
   static List<Document> parseAll(Format format, SourceText source) {
     List<Value> roots =
         switch (format) {

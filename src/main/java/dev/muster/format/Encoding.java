@@ -61,6 +61,11 @@ public final class Encoding {
     throw new FormatException(new SourceText(valid).problem(valid.length(), message));
   }
 
+  /** Transcodes text. UTF-8 is returned as is, neither copied nor validated. */
+  public static byte[] toUtf8(byte[] bytes, Charset charset) {
+    return charset.equals(UTF_8) ? bytes : decode(bytes, charset).getBytes(UTF_8);
+  }
+
   /**
    * Encodes edited text with the charset and byte order mark of the original.
    *

@@ -30,6 +30,7 @@ public final class FormatLimits {
   public static final int PROBLEMS_MAX = 100;
 
   public static final int SCHEMA_BYTES_MAX = 256 << 10;
+  public static final int SCHEMA_DOCUMENTS_MAX = 64;
   public static final int PATTERN_CHARS_MAX = 1_000;
 
   /** Of a pattern, with its counted repetitions written out: {@code (a{9}){9}} has 81. */

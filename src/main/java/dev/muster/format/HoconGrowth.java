@@ -40,7 +40,7 @@ final class HoconGrowth {
             new Problem(
                 leaf.getValue().line(),
                 0,
-                "The substitutions grow to more than "
+                "The substitutions expand to more than "
                     + FormatLimits.HOCON_RESOLVED_CHARS_MAX
                     + " characters."));
       }

@@ -39,10 +39,9 @@ final class HoconReferences {
   private static final Pattern MARK = Pattern.compile(OPEN + "(\\d+)" + CLOSE);
 
   private static final String TEXT_ONLY =
-      "A substitution that other items answer is a text: it cannot be joined with an object or a"
-          + " list.";
+      "A substitution from another item cannot be concatenated with an object or a list.";
   private static final String OVERRIDING =
-      "Of substitutions that other items answer, only one may be an optional one that overrides.";
+      "A value can be overridden by only one optional substitution from another item.";
 
   /** What a mark stands for; without a default for what is required. */
   private record Meaning(String path, @Nullable String otherwise) {}
@@ -60,7 +59,7 @@ final class HoconReferences {
     this.leaves = HoconLeaves.of(written);
     for (Leaf leaf : leaves.values()) {
       if (leaf.text().indexOf(OPEN) >= 0) {
-        throw refused(leaf.line(), "U+FFFE is no character.");
+        throw refused(leaf.line(), "U+FFFE is not a valid character.");
       }
       for (Reference reference : leaf.references()) {
         (reference.optional() ? optional : required).add(reference.path());
@@ -130,7 +129,9 @@ final class HoconReferences {
         if (isOptional && required.contains(path)) {
           throw refused(
               lines.getOrDefault(path, 0),
-              "Here ${" + path + "} is optional and elsewhere it is not; say it in one way.");
+              "The substitution ${"
+                  + path
+                  + "} is optional here but required elsewhere. Use one form.");
         }
         return isOptional && !optionalToo ? null : mark(path, isOptional ? "" : null);
       }
@@ -197,7 +198,7 @@ final class HoconReferences {
     String said = lower.unwrapped().toString();
     String literal = MARK.matcher(said).replaceAll("");
     if (literal.indexOf('{') >= 0 || literal.indexOf('}') >= 0) {
-      throw refused(line, "What a substitution overrides has braces, which no default may have.");
+      throw refused(line, "A default value that a substitution overrides cannot contain braces.");
     }
     return isMarked(said) ? text(said, line) : said;
   }
@@ -228,7 +229,7 @@ final class HoconReferences {
     while (mark.find()) {
       out.append(marked.substring(at, mark.start()));
       if (out.length() > 0 && out.charAt(out.length() - 1) == '\\') {
-        throw refused(line, "A backslash before a substitution would make it a text.");
+        throw refused(line, "A backslash before a substitution would escape it.");
       }
       Meaning meaning = meaning(mark.group(1));
       out.append("${").append(meaning.path().replace(":", "\\:"));

@@ -10,8 +10,7 @@ import java.util.regex.Pattern;
  * strings end.
  */
 final class HoconScan {
-  static final String NO_INCLUDES =
-      "An include is not allowed: an item stands on its own; merge items as layers.";
+  static final String NO_INCLUDES = "HOCON includes are not supported. Use muster.include instead.";
 
   private static final Pattern INCLUDE =
       Pattern.compile("include(?=[ \\t]*(?:[\"\\n\\r]|[ \\t](?:required|file|url|classpath)\\())");
@@ -50,7 +49,7 @@ final class HoconScan {
         char opening = c == '}' ? '{' : '[';
         if (open.isEmpty() || text.charAt(open.pop()) != opening) {
           throw new FormatException(
-              source.problem(i, "This '" + c + "' closes no '" + opening + "'."));
+              source.problem(i, "This '" + c + "' has no matching '" + opening + "'."));
         }
       }
       dots = c == '.' ? dots + 1 : ENDS_PATH.indexOf(c) >= 0 ? 0 : dots;

@@ -64,12 +64,13 @@ final class JsonReader {
     try (JsonParser parser = JSON.createParser(source.text())) {
       JsonReader reader = new JsonReader(source, parser);
       if (parser.nextToken() == null) {
-        throw new FormatException(source.problem(0, "There is no JSON value."));
+        throw new FormatException(
+            source.problem(0, "Expected a JSON value, but the content is empty."));
       }
       Value value = reader.value(0);
       if (parser.nextToken() != null) {
         throw new FormatException(
-            source.problem(reader.start(), "There is more after the end of the JSON value."));
+            source.problem(reader.start(), "Unexpected text after the JSON value."));
       }
       return value;
     } catch (JsonProcessingException e) {
@@ -87,7 +88,7 @@ final class JsonReader {
     if (token.find()) {
       int start = source.text().lastIndexOf(token.group(1), offset);
       return source.problem(
-          start < 0 ? offset : start, "'" + token.group(1) + "' is no value of JSON.");
+          start < 0 ? offset : start, "'" + token.group(1) + "' is not a JSON value.");
     }
     Matcher character = CHARACTER.matcher(message);
     if (character.find() && offset > 0 && !source.text().startsWith(character.group(1), offset)) {

@@ -11,7 +11,8 @@ import java.util.Optional;
  * JSON merge patches (RFC 7396) of JSON and YAML. What the patch does not touch stays as it is
  * written: comments, order, quotes. Where that cannot be done soundly (anchors, aliases and merge
  * keys that are touched, a mapping of YAML that loses its last member, a replaced whole), the
- * content is written anew, and {@link Patched#inPlace} says so.
+ * content is written anew, and {@link Patched#inPlace} says so. A file with several documents is
+ * never rewritten.
  */
 public final class MergePatch {
   /**
@@ -42,7 +43,7 @@ public final class MergePatch {
       return new Patched(document.text(), true);
     }
     Patched patched = written(document, change, expected);
-    Document.parse(document.format(), patched.text()); // it may have grown beyond a limit
+    Document.parseAll(document.format(), patched.text()); // it may have grown beyond a limit
     return patched;
   }
 
@@ -53,8 +54,12 @@ public final class MergePatch {
         edit(editor, root, changes, root.span());
         return new Patched(editor.result(expected), true);
       } catch (NotInPlaceException e) {
-        // anew, then
+        // fall back to rewriting the file
       }
+    }
+    if (Document.parseAll(document.format(), document.text()).size() > 1) {
+      throw new FormatException(
+          "The patch cannot be applied in place, and the item has several documents. Publish the whole file instead.");
     }
     String terminator = new SourceText(document.text()).lineTerminator();
     String text =
@@ -67,7 +72,7 @@ public final class MergePatch {
   private static void edit(TreeEditor editor, Mapping target, Mapping changes, Span container)
       throws NotInPlaceException {
     if (!target.span().within(container)) {
-      throw new NotInPlaceException("an alias stands here");
+      throw new NotInPlaceException("the value is an alias");
     }
     Map<String, Optional<Value>> members = new LinkedHashMap<>();
     for (Map.Entry<String, Member> change : changes.members().entrySet()) {

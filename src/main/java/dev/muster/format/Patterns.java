@@ -30,13 +30,13 @@ final class Patterns {
       return new Compiled(Pattern.compile(pattern));
     } catch (PatternSyntaxException e) {
       throw refused(
-          pattern, e.getDescription() + " (look-around and back references are not known)");
+          pattern, e.getDescription() + " (look-around and back references are not supported)");
     }
   }
 
   private static FormatException refused(String pattern, String why) {
     return new FormatException(
-        "The pattern '" + Strings.shorten(pattern) + "' is refused: " + why + ".");
+        "The pattern '" + Strings.shorten(pattern) + "' is invalid: " + why + ".");
   }
 
   /** An upper estimate of what there is after {@code x{n}} is written as n times x. */

@@ -12,7 +12,14 @@ final class PropertiesEditor {
     SourceText source = new SourceText(text);
     PropertiesReader.Entry entry = entry(source, document, key);
     if (entry == null) {
-      return appended(source, line(key, value));
+      // The end of the file may belong to another document.
+      int end = source.nextLineStart(document.root().span().end());
+      return text.indexOf("---", end) < 0
+          ? appended(source, line(key, value))
+          : text.substring(0, end)
+              + line(key, value)
+              + source.lineTerminator()
+              + text.substring(end);
     }
     if (entry.value().equals(value)) {
       return text;
@@ -33,14 +40,18 @@ final class PropertiesEditor {
     if (entry == null) {
       return Optional.empty();
     }
-    int start = source.lineStart(entry.place().line());
-    int end = entry.valueEnd();
-    if (text.startsWith("\r\n", end)) {
-      end += 2;
-    } else if (end < text.length()) {
-      end++;
+    String before = text.substring(0, source.lineStart(entry.place().line()));
+    List<Map<String, PropertiesReader.Entry>> documents = PropertiesReader.entries(source);
+    int remaining = documents.size() - (documents.get(document.index()).size() == 1 ? 1 : 0);
+    // A comment that ends up next to a separator disables it. A blank line may keep them apart.
+    for (int end : List.of(source.nextLineStart(entry.valueEnd()), entry.valueEnd())) {
+      String edited = before + text.substring(end);
+      if (PropertiesReader.countDocuments(new SourceText(edited)) == remaining) {
+        return Optional.of(edited);
+      }
     }
-    return Optional.of(text.substring(0, start) + text.substring(end));
+    throw new FormatException(
+        "Removing this key would put a comment after a document separator and join two documents. Publish the whole file instead.");
   }
 
   private static PropertiesReader.@Nullable Entry entry(

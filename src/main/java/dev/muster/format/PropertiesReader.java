@@ -102,6 +102,17 @@ final class PropertiesReader {
     return documents;
   }
 
+  static int countDocuments(SourceText source) {
+    PropertiesReader reader = new PropertiesReader(source);
+    int documents = 0;
+    while (reader.advance()) {
+      if (reader.startsDocument || documents == 0) {
+        documents++;
+      }
+    }
+    return documents;
+  }
+
   private Problem duplicate(Entry entry, Entry first) {
     Problem problem =
         Strings.duplicate(entry.key(), entry.place(), first.place()).problems().get(0);

@@ -61,49 +61,60 @@ public final class SchemaCheck {
   }
 
   /**
-   * What a content violates, in the order of its lines; empty if nothing. No more than {@link
+   * Returns the violations of each {@link ProfileOverlays overlay} in line order, at most {@link
    * FormatLimits#PROBLEMS_MAX}.
    *
    * @throws FormatException if the content is of a format without schemas (XML, text, binary), or
    *     the schema asks for more than {@link FormatLimits#SCHEMA_STEPS_MAX} steps
    */
-  public List<Violation> check(Document document) {
-    if (document.format() == Format.XML) {
+  public List<Violation> check(Documents documents) {
+    if (documents.format() == Format.XML) {
       throw new FormatException("A JSON Schema does not apply to XML.");
     }
-    if (document.format() != Format.PROPERTIES) {
-      return told(run(JsonTrees.of(document.root(), Map.of())), document.root());
-    }
-    Nested nested = Nested.of(document.root());
-    return nested.conflicts().isEmpty() ? checkText(nested.root()) : nested.conflicts();
+    List<Value> roots = ProfileOverlays.of(documents);
+    int stepsMax = FormatLimits.SCHEMA_STEPS_MAX / roots.size();
+    return roots.stream()
+        .flatMap(root -> check(documents.format(), root, stepsMax).stream())
+        .distinct()
+        .sorted(Comparator.comparingInt(Violation::line).thenComparing(Violation::pointer))
+        .limit(FormatLimits.PROBLEMS_MAX)
+        .toList();
   }
 
-  private List<Violation> checkText(Value root) {
+  private List<Violation> check(Format format, Value root, int stepsMax) {
+    if (format != Format.PROPERTIES) {
+      return violations(run(JsonTrees.of(root, Map.of()), stepsMax), root);
+    }
+    Nested nested = Nested.of(root);
+    return nested.conflicts().isEmpty() ? checkText(nested.root(), stepsMax) : nested.conflicts();
+  }
+
+  private List<Violation> checkText(Value root, int stepsMax) {
     Map<String, JsonNode> coerced = new HashMap<>();
     for (int round = 1; ; round++) {
-      Set<ValidationMessage> messages = run(JsonTrees.of(root, coerced));
+      Set<ValidationMessage> messages = run(JsonTrees.of(root, coerced), stepsMax);
       boolean more = false;
       for (ValidationMessage message : messages) {
         more |= Coercion.add(message, coerced);
       }
       if (!more || round == COERCION_ROUNDS_MAX) {
-        return told(messages, root);
+        return violations(messages, root);
       }
     }
   }
 
-  private Set<ValidationMessage> run(JsonNode content) {
+  private Set<ValidationMessage> run(JsonNode content, int stepsMax) {
     try {
-      return schema.validate(new Budget(), content, OutputFormat.DEFAULT);
+      return schema.validate(new Budget(stepsMax), content, OutputFormat.DEFAULT);
     } catch (JsonSchemaException e) {
       throw new FormatException("The schema cannot be applied: " + e.getMessage());
     } catch (StackOverflowError e) {
       // The library recurses; a schema that refers to itself at the same place has no end.
-      throw new FormatException("The schema refers to itself without end.");
+      throw new FormatException("The schema has a circular reference.");
     }
   }
 
-  private static List<Violation> told(Set<ValidationMessage> messages, Value root) {
+  private static List<Violation> violations(Set<ValidationMessage> messages, Value root) {
     List<Violation> violations = new ArrayList<>();
     for (ValidationMessage message : messages) {
       if (violations.size() == FormatLimits.PROBLEMS_MAX) {
@@ -115,18 +126,19 @@ public final class SchemaCheck {
               JsonTrees.line(root, message.getInstanceLocation(), message.getProperty()),
               Sentence.of(message.getError())));
     }
-    violations.sort(Comparator.comparingInt(Violation::line).thenComparing(Violation::pointer));
-    return List.copyOf(violations);
+    return violations;
   }
 
   /**
    * Every keyword asks for the configuration once as it begins: that is where steps are counted.
    */
   private static final class Budget extends ExecutionContext {
+    private final int stepsMax;
     private int steps;
 
-    private Budget() {
+    private Budget(int stepsMax) {
       super(config());
+      this.stepsMax = stepsMax;
     }
 
     private static ExecutionConfig config() {
@@ -139,9 +151,8 @@ public final class SchemaCheck {
     @Override
     public ExecutionConfig getExecutionConfig() {
       steps++;
-      if (steps > FormatLimits.SCHEMA_STEPS_MAX) {
-        throw new FormatException(
-            "Checking takes more than " + FormatLimits.SCHEMA_STEPS_MAX + " steps.");
+      if (steps > stepsMax) {
+        throw new FormatException("Schema validation takes more than " + stepsMax + " steps.");
       }
       return super.getExecutionConfig();
     }

@@ -62,9 +62,9 @@ final class SchemaCircles {
       way.push(new Step(schema, sameValue(schema).iterator()));
     } else if (known) {
       throw new FormatException(
-          "The schema refers to itself without end"
+          "The schema has a circular reference"
               + (schema.has("$ref")
-                  ? ", by way of '" + Strings.shorten(schema.get("$ref").asText()) + "'."
+                  ? " through '" + Strings.shorten(schema.get("$ref").asText()) + "'."
                   : "."));
     }
   }

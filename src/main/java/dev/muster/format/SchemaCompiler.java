@@ -42,7 +42,7 @@ final class SchemaCompiler {
     }
     JsonNode node = JsonTrees.of(Document.parse(Format.JSON, schema).root(), Map.of());
     if (!node.isObject() && !node.isBoolean()) {
-      throw new FormatException("A schema is an object, true or false.");
+      throw new FormatException("A schema must be an object, true or false.");
     }
     VersionFlag version = version(node);
     SchemaWalk.check(node);
@@ -86,7 +86,7 @@ final class SchemaCompiler {
                 new FormatException(
                     "The $schema '"
                         + Strings.shorten(id)
-                        + "' is not known; there are "
+                        + "' is not supported. Use one of "
                         + known()));
   }
 
@@ -106,7 +106,9 @@ final class SchemaCompiler {
       return null;
     }
     throw new JsonSchemaException(
-        "The reference " + Strings.shorten(iri) + " leads out of the schema; embed what it needs.");
+        "The reference "
+            + Strings.shorten(iri)
+            + " points outside the schema. Embed its target under $defs.");
   }
 
   private SchemaCompiler() {}

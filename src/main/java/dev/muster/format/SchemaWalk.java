@@ -88,7 +88,7 @@ final class SchemaWalk {
         throw new FormatException(
             "The reference '"
                 + Strings.shorten(reference)
-                + "' leads out of the schema; nothing is fetched, embed what it needs.");
+                + "' points outside the schema. Embed its target under $defs.");
       }
     } else if (reference.startsWith("#/") && ids.size() <= 1) {
       // with several resources inside, a pointer may count from any of them
@@ -104,7 +104,7 @@ final class SchemaWalk {
       }
       if (!found) {
         throw new FormatException(
-            "The reference '" + Strings.shorten(reference) + "' leads to nothing in the schema.");
+            "The reference '" + Strings.shorten(reference) + "' has no target in the schema.");
       }
     }
   }

@@ -13,7 +13,7 @@ final class Sentence {
       text = text.substring(0, CHARS_MAX - 3) + "...";
     }
     if (text.isEmpty()) {
-      return "This cannot be read.";
+      return "Syntax error.";
     }
     String start = text.substring(0, 1).toUpperCase(Locale.ROOT);
     String end = text.endsWith(".") ? "" : ".";

@@ -34,13 +34,13 @@ public final class SingleProperty {
    *     alone (an alias, an anchor, a merge key)
    */
   public static String set(Document document, String key, String value) {
-    demandEditable(document, key);
+    requireEditable(document, key);
     Strings.requireWhole(value, Span.ofLine(0, 0));
     String text =
         document.format() == Format.PROPERTIES
             ? PropertiesEditor.set(document, key, value)
             : setInTree(document, key, value);
-    Document.parse(document.format(), text); // it may have grown beyond a limit
+    Document.parseAll(document.format(), text); // it may have grown beyond a limit
     return text;
   }
 
@@ -54,16 +54,16 @@ public final class SingleProperty {
    *     can be removed alone: by an alias, twice, or as the only member of a mapping of YAML
    */
   public static Optional<String> remove(Document document, String key) {
-    demandEditable(document, key);
+    requireEditable(document, key);
     return document.format() == Format.PROPERTIES
         ? PropertiesEditor.remove(document, key)
         : removeFromTree(document, key);
   }
 
-  private static void demandEditable(Document document, String key) {
+  private static void requireEditable(Document document, String key) {
     if (key.isEmpty() || key.length() > FormatLimits.SINGLE_KEY_CHARS_MAX) {
       throw new FormatException(
-          "A key has 1 to " + FormatLimits.SINGLE_KEY_CHARS_MAX + " characters.");
+          "A key must have 1 to " + FormatLimits.SINGLE_KEY_CHARS_MAX + " characters.");
     }
     if (!document.format().isEditable()) {
       throw new FormatException(
@@ -77,7 +77,7 @@ public final class SingleProperty {
     if (!path.found()) {
       return Optional.empty();
     }
-    demandLeaf(path.last(), key);
+    requireLeaf(path.last(), key);
     List<Object> above = path.steps().subList(0, path.steps().size() - 1);
     Value parent = document.root();
     for (Object step : above) {
@@ -87,7 +87,7 @@ public final class SingleProperty {
       throw new FormatException(
           "'"
               + Strings.shorten(key)
-              + "' is an element of a list, and those after it would move; patch the whole list.");
+              + "' is a list element and cannot be removed on its own. Patch the whole list.");
     }
     String name = (String) path.steps().get(above.size());
     Value expected = with(document.root(), above, Values.without(mapping, name));
@@ -95,7 +95,7 @@ public final class SingleProperty {
       throw new FormatException(
           "The key '"
               + Strings.shorten(key)
-              + "' is spelled in two ways; publish the whole content instead.");
+              + "' is defined in both nested and dotted form. Publish the whole file instead.");
     }
     TreeEditor editor = new TreeEditor(document);
     try {
@@ -114,7 +114,7 @@ public final class SingleProperty {
             + what
             + " in place: "
             + why.getMessage()
-            + ". Publish the whole content instead.");
+            + ". Publish the whole file instead.");
   }
 
   private static String setInTree(Document document, String key, String value) {
@@ -123,7 +123,9 @@ public final class SingleProperty {
     try {
       if (path.found()) {
         Scalar now = replacement(path.last(), key, value);
-        if (Values.same(path.last(), now)) {
+        // 007 and 7 are the same integer, but not the same property value.
+        if (Values.same(path.last(), now)
+            && get(document, key).filter(old -> old.value().equals(now.text())).isPresent()) {
           return document.text();
         }
         Span container = container(document.root(), path.steps());
@@ -138,19 +140,19 @@ public final class SingleProperty {
   }
 
   private static Scalar replacement(Value old, String key, String value) {
-    demandLeaf(old, key);
+    requireLeaf(old, key);
     return old instanceof Scalar scalar && scalar.type() == ScalarType.STRING
         ? Values.scalar(ScalarType.STRING, value)
         : Values.literal(value);
   }
 
-  private static void demandLeaf(Value old, String key) {
+  private static void requireLeaf(Value old, String key) {
     boolean branch =
         (old instanceof Mapping mapping && !mapping.members().isEmpty())
             || (old instanceof Sequence sequence && !sequence.items().isEmpty());
     if (branch) {
       throw new FormatException(
-          "There are keys below '" + Strings.shorten(key) + "'; name one of those, or patch it.");
+          "Key '" + Strings.shorten(key) + "' has nested keys. Edit one of them, or use a patch.");
     }
   }
 
@@ -161,9 +163,9 @@ public final class SingleProperty {
       int size = sequence.items().size();
       if (PropertyKey.index(path.rest()) != size) {
         throw new FormatException(
-            "There is a list on the way to '"
+            "Cannot add '"
                 + Strings.shorten(key)
-                + "'; what can be appended to it is ["
+                + "': the next index of the list is ["
                 + size
                 + "].");
       }
@@ -171,16 +173,16 @@ public final class SingleProperty {
       return Values.with(sequence, size, value);
     }
     if (!(path.last() instanceof Mapping mapping)) {
-      throw new FormatException("The whole content is one value; it has no keys.");
+      throw new FormatException("The document is a single value and has no keys.");
     }
     List<String> names = PropertyKey.steps(path.rest());
     if (names.stream().anyMatch(PropertyKey::isIndex) || isNoKey(names)) {
       throw new FormatException(
-          "There is no list for '" + Strings.shorten(key) + "'; patch it in as a whole.");
+          "There is no list for '" + Strings.shorten(key) + "'. Add the list with a patch.");
     }
     if (mapping.members().containsKey(names.get(0))) {
       throw new FormatException(
-          "'" + names.get(0) + "' has a value; there can be no key below it: " + key + ".");
+          "'" + names.get(0) + "' has a value, so it cannot have the nested key " + key + ".");
     }
     Value added = value;
     for (int i = names.size() - 1; i > 0; i--) {

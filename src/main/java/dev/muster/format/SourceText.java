@@ -41,7 +41,11 @@ final class SourceText {
 
   static FormatException tooLong(int bytes) {
     return new FormatException(
-        "The content has " + bytes + " bytes; " + FormatLimits.CONTENT_BYTES_MAX + " are allowed.");
+        "The content has "
+            + bytes
+            + " bytes; the limit is "
+            + FormatLimits.CONTENT_BYTES_MAX
+            + ".");
   }
 
   private static int[] lineStarts(String text) {

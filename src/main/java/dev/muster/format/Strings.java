@@ -13,9 +13,7 @@ final class Strings {
       } else if (Character.isSurrogate(c)) {
         throw new FormatException(
             Problem.at(
-                place,
-                String.format(
-                    "The escape \\u%04X is half a character; its other half misses.", (int) c)));
+                place, String.format("The escape \\u%04X is an unpaired surrogate.", (int) c)));
       }
     }
   }
@@ -24,7 +22,7 @@ final class Strings {
     return new FormatException(
         Problem.at(
             place,
-            "The key '" + shorten(name) + "' is there already, in line " + first.line() + "."));
+            "Duplicate key '" + shorten(name) + "', first defined on line " + first.line() + "."));
   }
 
   /** For messages. */

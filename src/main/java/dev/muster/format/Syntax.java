@@ -1,34 +1,43 @@
 package dev.muster.format;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.charset.Charset;
 import java.util.List;
 
-/** Whether contents are well-formed. */
+/** Checks that content is well-formed. */
 public final class Syntax {
-  /**
-   * What keeps a content from being published; empty if nothing. Text of every format must be UTF-8
-   * without a byte-order mark and within {@link FormatLimits}. Beyond the grammars: keys that stand
-   * twice are refused in properties, YAML, JSON and TOML, document types in XML, includes in HOCON.
-   * YAML may hold several documents.
-   *
-   * @return in the order of the text; most parsers stop at the first
-   */
+  /** Checks UTF-8 content. */
   public static List<Problem> check(Format format, byte[] content) {
+    return check(format, format.contentType(), content);
+  }
+
+  /**
+   * Checks the encoding, the grammar and {@link FormatLimits}. Also rejects duplicate keys within a
+   * document (except in HOCON), XML entity declarations and HOCON includes.
+   *
+   * @param contentType supplies the charset
+   * @return the problems in file order; most parsers stop at the first
+   */
+  public static List<Problem> check(Format format, String contentType, byte[] content) {
     try {
-      requireSound(format, content);
+      if (content.length > FormatLimits.CONTENT_BYTES_MAX) {
+        throw SourceText.tooLong(content.length);
+      }
+      if (format.isText()) {
+        parse(format, Encoding.charset(contentType, content), content);
+      }
       return List.of();
     } catch (FormatException e) {
       return e.problems();
     }
   }
 
-  private static void requireSound(Format format, byte[] content) {
-    if (format == Format.BINARY) {
-      if (content.length > FormatLimits.CONTENT_BYTES_MAX) {
-        throw SourceText.tooLong(content.length);
-      }
-      return;
+  private static void parse(Format format, Charset charset, byte[] content) {
+    SourceText source = SourceText.decode(Encoding.toUtf8(content, charset));
+    if (format == Format.XML && charset.equals(UTF_8)) {
+      XmlReader.checkDeclaredEncoding(source);
     }
-    SourceText source = SourceText.decode(content);
     switch (format) {
       case HOCON -> HoconReader.check(source);
       case TEXT -> {}

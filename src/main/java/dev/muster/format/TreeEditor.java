@@ -53,11 +53,11 @@ final class TreeEditor {
    */
   String result(Value expected) throws NotInPlaceException {
     String result =
-        edits
-            .applyTo(text)
-            .orElseThrow(() -> new NotInPlaceException("one change is inside another"));
+        edits.applyTo(text).orElseThrow(() -> new NotInPlaceException("the changes overlap"));
     try {
-      if (Values.same(Document.parse(document.format(), result).root(), expected)) {
+      List<Document> edited = Document.parseAll(document.format(), result);
+      if (document.index() < edited.size()
+          && Values.same(edited.get(document.index()).root(), expected)) {
         return result;
       }
     } catch (FormatException e) {
@@ -69,7 +69,7 @@ final class TreeEditor {
   void replace(Value old, Value now, Span container) throws NotInPlaceException {
     Span span = old.span();
     if (!span.within(container)) {
-      throw new NotInPlaceException("it is written elsewhere and stands here by an alias");
+      throw new NotInPlaceException("the value is an alias");
     }
     boolean block = document.format() == Format.YAML && !isFlow(old);
     int end = block ? contentEnd(old) : span.end();
@@ -103,7 +103,7 @@ final class TreeEditor {
     for (Map.Entry<String, Optional<Value>> change : changes.entrySet()) {
       Member member = mapping.members().get(change.getKey());
       if (member != null && !member.name().within(mapping.span())) {
-        throw new NotInPlaceException("'" + change.getKey() + "' comes by a merge key");
+        throw new NotInPlaceException("'" + change.getKey() + "' comes from a merge key");
       }
       if (member != null && change.getValue().isPresent()) {
         replace(member.value(), change.getValue().get(), mapping.span());
@@ -139,7 +139,7 @@ final class TreeEditor {
       Map<String, Optional<Value>> changes)
       throws NotInPlaceException {
     if (kept.isEmpty() && !mapping.members().isEmpty()) {
-      throw new NotInPlaceException("nothing of the mapping would be left");
+      throw new NotInPlaceException("its parent mapping would be empty");
     }
     for (Map.Entry<String, Optional<Value>> change : changes.entrySet()) {
       Member member = mapping.members().get(change.getKey());
@@ -160,7 +160,7 @@ final class TreeEditor {
   private void removeLines(Member member) throws NotInPlaceException {
     int start = source.lineStart(member.name().line());
     if (!text.substring(start, member.name().start()).isBlank()) {
-      throw new NotInPlaceException("it does not begin its line");
+      throw new NotInPlaceException("it is not at the start of its line");
     }
     int end = memberEnd(member);
     int lineEnd = end;
@@ -214,7 +214,7 @@ final class TreeEditor {
 
   private static void requireOwn(Value value, Span container) throws NotInPlaceException {
     if (!value.span().within(container)) {
-      throw new NotInPlaceException("a neighbour stands there by an alias");
+      throw new NotInPlaceException("an adjacent value is an alias");
     }
   }
 
@@ -295,7 +295,7 @@ final class TreeEditor {
     private void change(Map<String, Member> added) throws NotInPlaceException {
       boolean removed = kept.size() < names.size();
       if ((removed || !added.isEmpty()) && hasComments()) {
-        throw new NotInPlaceException("comments between braces would get to others");
+        throw new NotInPlaceException("comments inside the braces would move");
       }
       Span span = mapping.span();
       boolean lines = !names.isEmpty() && isOnOwnLine(member(names.get(0)).name());

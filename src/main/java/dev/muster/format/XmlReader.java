@@ -6,10 +6,11 @@ import dev.muster.format.Value.Scalar;
 import dev.muster.format.Value.ScalarType;
 import dev.muster.format.Value.Sequence;
 import java.io.StringReader;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,7 +21,7 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * XML 1.0 with namespaces, without document types: no entities but the five that XML has, nothing
+ * XML 1.0 with namespaces, with only the five predefined entities. A DOCTYPE is ignored and nothing is
  * fetched. An element is a scalar if it has text only, else a mapping of its attributes ({@code
  * @name}), its children (a sequence where a name repeats) and its own text ({@code #text}), without
  * the white space around it. The root element is the one member of the whole.
@@ -31,6 +32,9 @@ final class XmlReader {
   /** What the JDK has no sentences for. */
   private static final Pattern NAMESPACES =
       Pattern.compile("REC-xml-names-\\d+#(\\w+)\\?(.*)", Pattern.DOTALL);
+
+  private static final Pattern ENCODING =
+      Pattern.compile("<\\?xml\\s[^>]*?encoding\\s*=\\s*[\"']([A-Za-z][\\w.-]*)");
 
   private final SourceText source;
   private final XMLStreamReader reader;
@@ -75,7 +79,7 @@ final class XmlReader {
       int tag = source.text().lastIndexOf('<', offset);
       return source.problem(
           twice ? second(source.text(), tag, names.substring(names.indexOf('&') + 1)) : tag,
-          (twice ? "An attribute stands twice" : "A prefix of a name is not declared")
+          (twice ? "Duplicate attribute" : "Undeclared namespace prefix")
               + ": "
               + names.replace("&", ", ")
               + ".");
@@ -92,22 +96,32 @@ final class XmlReader {
     return found.find(tag) && found.find() ? found.start(1) : tag;
   }
 
-  private Value document() throws XMLStreamException {
-    String declared = reader.getCharacterEncodingScheme();
-    if (declared != null && !declared.toUpperCase(Locale.ROOT).equals("UTF-8")) {
+  /** Rejects UTF-8 text that a consumer would garble by following its XML declaration. */
+  static void checkDeclaredEncoding(SourceText source) {
+    Matcher declared = ENCODING.matcher(source.text());
+    if (!declared.lookingAt()) {
+      return;
+    }
+    String name = declared.group(1);
+    if (!Charset.isSupported(name)
+        || !new String(source.text().getBytes(StandardCharsets.UTF_8), Charset.forName(name))
+            .equals(source.text())) {
       throw new FormatException(
           source.problem(
-              Math.max(0, source.text().indexOf(declared)),
-              "The declaration says " + declared + "; only UTF-8 is stored."));
+              declared.start(1),
+              "The XML declaration specifies " + name + ", but the content is UTF-8."));
     }
+  }
+
+  private Value document() throws XMLStreamException {
     Map<String, Member> root = new LinkedHashMap<>();
     while (reader.hasNext()) {
       int event = reader.next();
-      if (event == XMLStreamConstants.DTD) {
+      if (event == XMLStreamConstants.DTD && source.text().contains("<!ENTITY")) {
         throw new FormatException(
             source.problem(
                 Math.max(0, source.text().indexOf("<!DOCTYPE")),
-                "A document type (DOCTYPE) is not allowed: it can name files and entities."));
+                "A DOCTYPE must not declare entities."));
       }
       if (event == XMLStreamConstants.START_ELEMENT) {
         String name = name(reader.getPrefix(), reader.getLocalName());

@@ -146,8 +146,8 @@ final class YamlReader {
           Problem.at(
               place,
               open.contains(alias.getAlias())
-                  ? "The alias " + name + " stands inside what it stands for."
-                  : "There is no anchor before this alias " + name + "."));
+                  ? "The alias " + name + " is recursive."
+                  : "Undefined alias " + name + "."));
     }
     count.add(target.size(), depth + target.depth(), place);
     count.addChars(target.chars(), place);

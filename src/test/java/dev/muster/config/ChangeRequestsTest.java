@@ -1,6 +1,7 @@
 package dev.muster.config;
 
 import static io.restassured.RestAssured.given;
+import static dev.muster.format.Documents.NO_LINE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -260,10 +261,11 @@ class ChangeRequestsTest {
                 "n",
                 "x.json",
                 "{\"a\":9}".getBytes(java.nio.charset.StandardCharsets.UTF_8),
+                NO_LINE,
                 ANN,
                 NONE));
-    ways.put("property", () -> some.setProperty("n", "x.json", "a", "3", ANN, NONE));
-    ways.put("removal", () -> some.removeProperty("n", "x.json", "a", ANN, NONE));
+    ways.put("property", () -> some.setProperty("n", "x.json", "a", "3", NO_LINE, ANN, NONE));
+    ways.put("removal", () -> some.removeProperty("n", "x.json", "a", NO_LINE, ANN, NONE));
     ways.put("rollback", () -> some.rollback("n", "x.json", 1, ANN, NONE));
     ways.put(
         "metadata",

@@ -1,5 +1,6 @@
 package dev.muster.config;
 
+import static dev.muster.format.Documents.NO_LINE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -134,7 +135,7 @@ class RacesTest {
 
   private static Outcome patch(Configs by, String item, String patch) {
     byte[] json = patch.getBytes(StandardCharsets.UTF_8);
-    return by.patch("n", item, json, Publication.ANONYMOUS, NONE).join();
+    return by.patch("n", item, json, NO_LINE, Publication.ANONYMOUS, NONE).join();
   }
 
   private static void describe(Configs by, String item, String label) {
@@ -173,7 +174,8 @@ class RacesTest {
 
   private static void patchProperty(Configs by, String key, String value) {
     Outcome outcome =
-        by.setProperty("n", "x.properties", key, value, Publication.ANONYMOUS, NONE).join();
+        by.setProperty("n", "x.properties", key, value, NO_LINE, Publication.ANONYMOUS, NONE)
+            .join();
     assertInstanceOf(Outcome.Written.class, outcome);
   }
 

@@ -1,5 +1,6 @@
 package dev.muster.config;
 
+import static dev.muster.format.Documents.NO_LINE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -177,14 +178,15 @@ class SecretItemsTest {
             CompletionException.class,
             () ->
                 configs
-                    .setProperty("n", "db.yaml", "password", "x", Publication.ANONYMOUS, ANY)
+                    .setProperty(
+                        "n", "db.yaml", "password", "x", NO_LINE, Publication.ANONYMOUS, ANY)
                     .join());
     assertEquals(
         SecretException.Reason.WITHHELD,
         assertInstanceOf(SecretException.class, withheld.getCause()).reason());
     configs
         .revealing()
-        .setProperty("n", "db.yaml", "password", PASSWORD, Publication.ANONYMOUS, ANY)
+        .setProperty("n", "db.yaml", "password", PASSWORD, NO_LINE, Publication.ANONYMOUS, ANY)
         .join();
     assertEquals("user: ann\npassword: " + PASSWORD + "\n", told("db.yaml"));
   }

@@ -1,5 +1,6 @@
 package dev.muster.format;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
@@ -36,7 +37,9 @@ class DiffTest {
   }
 
   private static String changes(Format oldFormat, String before, Format newFormat, String after) {
-    return SemanticDiff.between(Document.parse(oldFormat, before), Document.parse(newFormat, after))
+    return SemanticDiff.between(
+            Documents.parse(oldFormat, before.getBytes(UTF_8)),
+            Documents.parse(newFormat, after.getBytes(UTF_8)))
         .stream()
         .map(
             change ->

@@ -56,7 +56,7 @@ class PropertiesReaderTest {
       PropertiesReader.entries(new SourceText(text))
           .forEach(document -> document.forEach((key, entry) -> ours.put(key, entry.value())));
     } catch (FormatException e) {
-      assertTrue(e.getMessage().contains("is there already"), e.getMessage());
+      assertTrue(e.getMessage().contains("Duplicate key"), e.getMessage());
       return;
     }
     assertEquals(java, ours, () -> text.replace("\n", "<LF>").replace("\r", "<CR>"));

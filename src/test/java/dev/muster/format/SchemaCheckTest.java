@@ -265,7 +265,7 @@ class SchemaCheckTest {
         .collect(Collectors.joining("\n"));
   }
 
-  private static Document document(Format format, String text) {
-    return Document.parse(format, text);
+  private static Documents document(Format format, String text) {
+    return Documents.parse(format, text.getBytes(UTF_8));
   }
 }

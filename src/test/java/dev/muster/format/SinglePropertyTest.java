@@ -296,4 +296,17 @@ class SinglePropertyTest {
   private static String set(Format format, String text, String key, String value) {
     return SingleProperty.set(Document.parse(format, text.getBytes(UTF_8)), key, value);
   }
+
+  @Test
+  void editsKeepPropertiesDocumentsApart() {
+    List<Document> documents =
+        Document.parseAll(Format.PROPERTIES, "a=1\n# b\nb=2\n#---\nc=3\n# a\na=4\n#---\n");
+    assertEquals(
+        "a=1\n# b\n\n#---\nc=3\n# a\na=4\n#---\n",
+        SingleProperty.remove(documents.get(0), "b").orElseThrow());
+    assertEquals(
+        "a=1\n# b\nb=2\n#---\nc=3\n# a\na=4\nd=5\n#---\n",
+        SingleProperty.set(documents.get(1), "d", "5"));
+    assertThrows(FormatException.class, () -> SingleProperty.remove(documents.get(1), "c"));
+  }
 }

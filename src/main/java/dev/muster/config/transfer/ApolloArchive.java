@@ -1,6 +1,5 @@
 package dev.muster.config.transfer;
 
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -18,7 +17,24 @@ final class ApolloArchive {
 
   private ApolloArchive() {}
 
-  static boolean isMetadata(String path) {
+  /** The export of a single application has no metadata files, only namespaces. */
+  static boolean matches(Archive archive) {
+    return archive.files().entrySet().stream()
+        .anyMatch(file -> isMetadata(file.getKey()) || isNamespace(file.getKey(), file.getValue()));
+  }
+
+  private static boolean isNamespace(String path, byte[] content) {
+    String[] parts = nameParts(path);
+    return parts.length == 3
+        && (ApolloItems.beginsAsItems(content)
+            || ('/' + path).contains('/' + parts[0] + '/' + environment(path) + '/'));
+  }
+
+  private static String[] nameParts(String path) {
+    return path.substring(path.lastIndexOf('/') + 1).split("[+]", -1);
+  }
+
+  private static boolean isMetadata(String path) {
     return path.equals(MANIFEST)
         || path.endsWith("/app" + METADATA)
         || path.endsWith(".cluster" + METADATA)
@@ -27,34 +43,39 @@ final class ApolloArchive {
 
   static Bundle read(Archive archive, String environment) {
     Set<String> environments = new TreeSet<>();
-    archive.files().keySet().stream()
+    archive
+        .paths()
         .filter(path -> !isMetadata(path))
         .map(ApolloArchive::environment)
         .filter(name -> !name.isEmpty())
         .forEach(environments::add);
     if (environment.isEmpty() ? environments.size() > 1 : !environments.contains(environment)) {
       throw new TransferException(
-          "The export holds the environments "
+          "The export contains the environments "
               + String.join(", ", environments)
-              + "; name the one to take over.");
+              + ". Select one with the 'environment' parameter.");
     }
     Bundle.Builder bundle = new Bundle.Builder();
-    for (Map.Entry<String, byte[]> file : archive.files().entrySet()) {
-      String path = file.getKey();
-      String[] parts = path.substring(path.lastIndexOf('/') + 1).split("[+]", -1);
-      String itsEnvironment = environment(path);
-      if (isMetadata(path)) {
-        bundle.skip(path, "is Apollo's own metadata");
-      } else if (parts.length != 3 || (itsEnvironment.isEmpty() && path.contains("/"))) {
-        bundle.refuse(path, "It is not named owner/app/environment/app+cluster+namespace.");
-      } else if (!itsEnvironment.isEmpty()
-          && !environment.isEmpty()
-          && !itsEnvironment.equals(environment)) {
-        bundle.skip(path, "is of the environment " + itsEnvironment);
-      } else {
-        add(bundle, path, parts, file.getValue());
-      }
-    }
+    bundle.warn(
+        "Apollo exports include unpublished drafts. Importing publishes them, so compare the values with Apollo's latest releases.");
+    bundle.readFiles(
+        archive,
+        (path, content) -> {
+          String[] parts = nameParts(path);
+          String itsEnvironment = environment(path);
+          if (isMetadata(path)) {
+            bundle.skip(path, "is Apollo metadata");
+          } else if (parts.length != 3 || (itsEnvironment.isEmpty() && path.contains("/"))) {
+            bundle.refuse(
+                path, "Expected a path of the form owner/app/environment/app+cluster+namespace.");
+          } else if (!itsEnvironment.isEmpty()
+              && !environment.isEmpty()
+              && !itsEnvironment.equals(environment)) {
+            bundle.skip(path, "belongs to environment " + itsEnvironment);
+          } else {
+            add(bundle, path, parts, content);
+          }
+        });
     return bundle.build(environment.isEmpty() ? "Apollo" : "Apollo, " + environment);
   }
 

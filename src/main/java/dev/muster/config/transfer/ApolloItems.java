@@ -71,7 +71,7 @@ final class ApolloItems {
         : content;
   }
 
-  private static boolean beginsAsItems(byte[] content) {
+  static boolean beginsAsItems(byte[] content) {
     int bracket = skipWhite(content, 0);
     if (bracket == content.length || content[bracket] != '[') {
       return false;

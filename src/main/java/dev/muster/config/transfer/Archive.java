@@ -1,9 +1,11 @@
 package dev.muster.config.transfer;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A zip archive, unpacked in memory within {@link TransferLimits}; its files are never written
@@ -15,6 +17,8 @@ import java.util.regex.Pattern;
  */
 record Archive(Map<String, byte[]> files, List<String> links, String comment) {
   private static final Pattern COMMIT = Pattern.compile("[0-9a-f]{40}|[0-9a-f]{64}");
+  private static final Pattern SYSTEM_FILE =
+      Pattern.compile("(^|/)(__MACOSX/|\\._|\\.DS_Store$|Thumbs\\.db$)");
 
   /** Unpacks; a {@link TransferException} if not all of it can be read. */
   static Archive read(byte[] bytes) {
@@ -24,5 +28,48 @@ record Archive(Map<String, byte[]> files, List<String> links, String comment) {
   /** The commit that {@code git archive} made it from. */
   Optional<String> commit() {
     return COMMIT.matcher(comment).matches() ? Optional.of(comment) : Optional.empty();
+  }
+
+  /** Returns whether an operating system added this file on its own. */
+  static boolean isSystemFile(String path) {
+    return SYSTEM_FILE.matcher(path).find();
+  }
+
+  /** Returns the paths of all files except system files. */
+  Stream<String> paths() {
+    return files.keySet().stream().filter(path -> !isSystemFile(path));
+  }
+
+  /** Returns the top-level folder, with its slash, if all files are in the same one. */
+  Optional<String> commonFolder() {
+    List<String> folders =
+        paths().map(path -> path.substring(0, path.indexOf('/') + 1)).distinct().toList();
+    return folders.size() == 1 && !folders.get(0).isEmpty()
+        ? Optional.of(folders.get(0))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the contents of a folder, with paths relative to it.
+   *
+   * @throws TransferException if the folder has no files
+   */
+  Archive within(String folder) {
+    if (folder.isEmpty()) {
+      return this;
+    }
+    String prefix = folder.endsWith("/") ? folder : folder + '/';
+    Map<String, byte[]> inside = new LinkedHashMap<>();
+    files.forEach(
+        (path, content) -> {
+          if (path.startsWith(prefix)) {
+            inside.put(path.substring(prefix.length()), content);
+          }
+        });
+    if (inside.isEmpty()) {
+      throw new TransferException("The archive has no files in '" + prefix + "'.");
+    }
+    return new Archive(
+        inside, links.stream().filter(link -> link.startsWith(prefix)).toList(), comment);
   }
 }

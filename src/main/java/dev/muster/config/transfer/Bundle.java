@@ -5,20 +5,33 @@ import dev.muster.config.Content;
 import dev.muster.config.ItemMetadata;
 import dev.muster.core.Bytes;
 import dev.muster.core.State;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Items without a namespace.
  *
  * @param items by name; their names and contents are not checked
  * @param skipped files that are no items, and why
+ * @param warnings what the user should review; these do not prevent an import
+ * @param problems entries that could not be read; any of these prevents an import
  * @param origin where they come from, for people; empty if unknown
  */
-public record Bundle(SortedMap<String, Item> items, List<Skipped> skipped, String origin) {
+public record Bundle(
+    SortedMap<String, Item> items,
+    List<Skipped> skipped,
+    List<String> warnings,
+    List<TransferException.Problem> problems,
+    String origin) {
   /**
    * An item.
    *
@@ -37,13 +50,13 @@ public record Bundle(SortedMap<String, Item> items, List<Skipped> skipped, Strin
         ConfigPages.page(state, namespace, prefix, "", Integer.MAX_VALUE).items()) {
       Content content = Content.of(item.node());
       if (content.isSealed()) {
-        secrets.add(new Skipped(item.name(), "It is secret."));
+        secrets.add(new Skipped(item.name(), "is a secret"));
       } else {
         ItemMetadata metadata = ItemMetadata.of(item.node().attributes());
         items.put(item.name(), new Item(item.name(), content, metadata));
       }
     }
-    return new Bundle(items, List.copyOf(secrets), "namespace " + namespace);
+    return new Bundle(items, List.copyOf(secrets), List.of(), List.of(), "namespace " + namespace);
   }
 
   /** The same items in a folder; {@code ""} for none. */
@@ -51,12 +64,34 @@ public record Bundle(SortedMap<String, Item> items, List<Skipped> skipped, Strin
     if (folder.isEmpty()) {
       return this;
     }
-    SortedMap<String, Item> moved = new TreeMap<>();
-    for (Item item : items.values()) {
-      String name = folder + '/' + item.name;
-      moved.put(name, new Item(name, item.content, item.metadata));
+    return map(item -> new Item(folder + '/' + item.name, item.content, item.metadata));
+  }
+
+  /** Declares a charset for the text items that have none and are not valid UTF-8. */
+  Bundle withFallbackCharset(Charset charset) {
+    if (charset.equals(StandardCharsets.UTF_8)) {
+      return this;
     }
-    return new Bundle(moved, skipped, origin);
+    return map(
+        item -> {
+          Content content = item.content;
+          boolean applies =
+              content.format(item.name).isText()
+                  && !content.type().contains(";")
+                  && content.text() == null;
+          return applies
+              ? new Item(
+                  item.name,
+                  new Content(content.type() + "; charset=" + charset, content.data()),
+                  item.metadata)
+              : item;
+        });
+  }
+
+  private Bundle map(UnaryOperator<Item> change) {
+    SortedMap<String, Item> changed = new TreeMap<>();
+    items.values().stream().map(change).forEach(item -> changed.put(item.name, item));
+    return new Bundle(changed, skipped, warnings, problems, origin);
   }
 
   /** Collects items; the second one of a name is a problem, and so is what the caller adds. */
@@ -64,6 +99,7 @@ public record Bundle(SortedMap<String, Item> items, List<Skipped> skipped, Strin
     private final SortedMap<String, Item> items = new TreeMap<>();
     private final Map<String, String> files = new TreeMap<>();
     private final List<Skipped> skipped = new ArrayList<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
     private final List<TransferException.Problem> problems = new ArrayList<>();
 
     void add(String file, String name, String contentType, byte[] content) {
@@ -73,7 +109,7 @@ public record Bundle(SortedMap<String, Item> items, List<Skipped> skipped, Strin
     void add(String file, Item item) {
       String other = files.putIfAbsent(item.name, file);
       if (other != null) {
-        refuse(file, "It is the item '" + item.name + "', and so is " + other + ".");
+        refuse(file, "Item '" + item.name + "' is already defined by " + other + ".");
       } else {
         items.put(item.name, item);
       }
@@ -83,18 +119,34 @@ public record Bundle(SortedMap<String, Item> items, List<Skipped> skipped, Strin
       skipped.add(new Skipped(file, why));
     }
 
-    void refuse(String file, String message) {
-      if (problems.size() < TransferLimits.PROBLEMS_MAX) {
-        problems.add(new TransferException.Problem(file, message));
-      }
+    /**
+     * Passes each file of an archive to the reader, and records system files and links as skipped.
+     */
+    void readFiles(Archive archive, BiConsumer<String, byte[]> reader) {
+      archive
+          .files()
+          .forEach(
+              (path, content) -> {
+                if (Archive.isSystemFile(path)) {
+                  skip(path, "is an operating system file");
+                } else {
+                  reader.accept(path, content);
+                }
+              });
+      archive.links().forEach(link -> skip(link, "is a symbolic link"));
     }
 
-    /** The bundle; a {@link TransferException} if anything was refused. */
+    void warn(String message) {
+      warnings.add(message);
+    }
+
+    void refuse(String file, String message) {
+      problems.add(new TransferException.Problem(file, message));
+    }
+
     Bundle build(String origin) {
-      if (!problems.isEmpty()) {
-        throw new TransferException(problems);
-      }
-      return new Bundle(items, List.copyOf(skipped), origin);
+      return new Bundle(
+          items, List.copyOf(skipped), List.copyOf(warnings), List.copyOf(problems), origin);
     }
   }
 }

@@ -30,50 +30,53 @@ public enum BundleFormat {
     return Optional.empty();
   }
 
-  /** As {@link #read(byte[], String)}, of the format that it turns out to be. */
-  public static Bundle readAny(byte[] bytes, String environment) {
+  /** Detects the format of an upload and reads it. */
+  public static Bundle readAny(byte[] bytes, ImportOptions options) {
     if (bytes.length == 0) {
       throw new TransferException("The body is empty: there is nothing to import.");
     }
     if (!ZipReader.isZip(bytes)) {
-      return CONSUL.read(bytes, environment);
+      return CONSUL.read(bytes, options);
     }
-    Archive archive = Archive.read(bytes);
-    return detect(archive).read(archive, environment);
+    Archive archive = Archive.read(bytes).within(options.root());
+    return detect(archive).read(archive, options);
   }
 
   /**
-   * Reads what somebody sent. It may need a second for a large archive.
+   * Reads an upload, which can take a second. Invalid entries are returned in {@link
+   * Bundle#problems}.
    *
-   * @param environment which of Apollo's environments; empty if there is one only. The other
-   *     formats have none
-   * @throws TransferException if it is not of this format, or passes a limit
+   * @throws TransferException if the upload as a whole is unreadable or exceeds a limit
    */
-  public Bundle read(byte[] bytes, String environment) {
-    return this == CONSUL ? ConsulExport.read(bytes) : read(Archive.read(bytes), environment);
+  public Bundle read(byte[] bytes, ImportOptions options) {
+    if (this != CONSUL) {
+      return read(Archive.read(bytes).within(options.root()), options);
+    }
+    if (!options.root().isEmpty()) {
+      throw new TransferException("The 'root' parameter only applies to zip archives.");
+    }
+    return ConsulExport.read(bytes).withFallbackCharset(options.charset());
   }
 
-  /** What an archive is, by the file that only one of the formats has; plain files otherwise. */
   static BundleFormat detect(Archive archive) {
     if (archive.files().containsKey(MusterArchive.MANIFEST)) {
       return MUSTER;
     }
-    if (archive.files().containsKey(NacosMetadata.FILE)
-        || archive.files().containsKey(NacosMetadata.FILE_OLD)) {
+    if (NacosArchive.matches(archive)) {
       return NACOS;
     }
-    return archive.files().keySet().stream().anyMatch(ApolloArchive::isMetadata)
-        ? APOLLO
-        : DIRECTORY;
+    return ApolloArchive.matches(archive) ? APOLLO : DIRECTORY;
   }
 
-  private Bundle read(Archive archive, String environment) {
-    return switch (this) {
-      case MUSTER -> MusterArchive.read(archive);
-      case DIRECTORY -> DirectoryArchive.read(archive);
-      case NACOS -> NacosArchive.read(archive);
-      case APOLLO -> ApolloArchive.read(archive, environment);
-      case CONSUL -> throw new IllegalStateException("Consul's exports are no archives");
-    };
+  private Bundle read(Archive archive, ImportOptions options) {
+    Bundle bundle =
+        switch (this) {
+          case MUSTER -> MusterArchive.read(archive);
+          case DIRECTORY -> DirectoryArchive.read(archive);
+          case NACOS -> NacosArchive.read(archive);
+          case APOLLO -> ApolloArchive.read(archive, options.environment());
+          case CONSUL -> throw new IllegalStateException("A Consul export is not an archive");
+        };
+    return bundle.withFallbackCharset(options.charset());
   }
 }

@@ -50,8 +50,7 @@ final class ConsulExport {
   private static void read(JsonStream json, Bundle.Builder bundle) throws IOException {
     if (!json.isArray()) {
       throw new TransferException(
-          "This is neither a zip archive nor what 'consul kv export' prints: a JSON array of keys"
-              + " and values.");
+          "Expected a zip archive or the JSON array that 'consul kv export' prints.");
     }
     int[] index = {0};
     json.elements(
@@ -68,13 +67,13 @@ final class ConsulExport {
 
   private static void add(Pair pair, String place, Bundle.Builder bundle) {
     if (pair.key.isEmpty()) {
-      bundle.refuse(place, "It has no \"key\".");
+      bundle.refuse(place, "The entry has no \"key\".");
     } else if (pair.key.endsWith("/")) {
       bundle.skip(pair.key, "is a folder");
     } else {
       byte[] value = pair.decoded();
       if (value == null) {
-        bundle.refuse(pair.key, "Its \"value\" is not base64.");
+        bundle.refuse(pair.key, "The \"value\" is not base64.");
       } else {
         bundle.add(pair.key, pair.key, ContentTypes.of(pair.key, value), value);
       }

@@ -1,5 +1,6 @@
 package dev.muster.config.transfer;
 
+import dev.muster.config.Content;
 import dev.muster.format.Format;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -11,7 +12,7 @@ final class ContentTypes {
 
   /** As the name says; else text if it is UTF-8 without zeros. */
   static String of(String name, byte[] content) {
-    return Format.ofName(name).orElseGet(() -> ofContent(content)).contentType();
+    return Content.inferType(name).orElseGet(() -> ofContent(content).contentType());
   }
 
   private static Format ofContent(byte[] content) {

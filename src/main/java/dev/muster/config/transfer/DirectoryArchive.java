@@ -1,38 +1,33 @@
 package dev.muster.config.transfer;
 
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-
-/** Plain files: each is the item of its path. */
+/** Reads a zip of plain files. Each file becomes the item named by its path. */
 final class DirectoryArchive {
   private DirectoryArchive() {}
 
   static Bundle read(Archive archive) {
     Bundle.Builder bundle = new Bundle.Builder();
-    for (Map.Entry<String, byte[]> file : archive.files().entrySet()) {
-      String name = file.getKey();
-      String why = whySkipped(name);
-      if (why != null) {
-        bundle.skip(name, why);
-      } else {
-        bundle.add(name, name, ContentTypes.of(name, file.getValue()), file.getValue());
-      }
-    }
-    for (String link : archive.links()) {
-      bundle.skip(link, "is a symbolic link; what it leads to is not taken along");
-    }
+    bundle.readFiles(archive, (path, content) -> add(bundle, path, content));
+    archive
+        .commonFolder()
+        .filter(folder -> folder.endsWith("-main/") || folder.endsWith("-master/"))
+        .ifPresent(
+            folder ->
+                bundle.warn(
+                    "All files are in '%s', as in a downloaded repository. Set the archive root to that folder to leave it out of item names."
+                        .formatted(folder)));
     return bundle.build(archive.commit().map(commit -> "git commit " + commit).orElse(""));
   }
 
-  private static @Nullable String whySkipped(String name) {
-    for (String segment : name.split("/", -1)) {
-      if (segment.startsWith(".git")) {
-        return "belongs to git";
-      }
-      if (segment.equals("__MACOSX") || segment.equals(".DS_Store")) {
-        return "belongs to the file system it comes from";
-      }
+  private static void add(Bundle.Builder bundle, String path, byte[] content) {
+    if (path.startsWith(".git") || path.contains("/.git")) {
+      bundle.skip(path, "belongs to git");
+      return;
     }
-    return null;
+    if (NacosArchive.isEncrypted(path)) {
+      bundle.warn(
+          "'%s' is named like an encrypted Nacos item, but only the Nacos format imports it as a secret."
+              .formatted(path));
+    }
+    bundle.add(path, path, ContentTypes.of(path, content), content);
   }
 }

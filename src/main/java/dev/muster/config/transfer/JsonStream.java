@@ -51,18 +51,17 @@ final class JsonStream {
   static void read(String file, byte[] text, Reader root) {
     try (JsonParser parser = JSON.createParser(text)) {
       if (parser.nextToken() == null) {
-        throw new TransferException(file, "This cannot be read as JSON: it is empty.");
+        throw new TransferException(file, "Invalid JSON: the file is empty.");
       }
       root.read(new JsonStream(parser));
       parser.skipChildren();
       if (parser.nextToken() != null) {
-        throw new TransferException(file, "This cannot be read as JSON: it goes on after its end.");
+        throw new TransferException(file, "Invalid JSON: unexpected text after the value.");
       }
     } catch (JacksonException malformed) {
-      throw new TransferException(
-          file, "This cannot be read as JSON: " + malformed.getOriginalMessage());
+      throw new TransferException(file, "Invalid JSON: " + malformed.getOriginalMessage());
     } catch (IOException malformed) {
-      throw new TransferException(file, "This cannot be read as JSON: " + malformed.getMessage());
+      throw new TransferException(file, "Invalid JSON: " + malformed.getMessage());
     }
   }
 

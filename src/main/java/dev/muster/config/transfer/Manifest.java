@@ -79,7 +79,7 @@ record Manifest(int muster, String namespace, long revision, List<Item> items) {
     if (json.length > TransferLimits.MANIFEST_BYTES_MAX) {
       throw new TransferException(
           file,
-          "It has "
+          "The file has "
               + json.length
               + " bytes; "
               + TransferLimits.MANIFEST_BYTES_MAX
@@ -108,14 +108,14 @@ record Manifest(int muster, String namespace, long revision, List<Item> items) {
         throw otherVersion("(none)");
       }
       if (!lists) {
-        throw malformed("It lists no \"items\".");
+        throw malformed("The field \"items\" is missing.");
       }
       return new Manifest(version, namespace, revision, items);
     }
 
     void manifest(JsonStream json) throws IOException {
       if (!json.isObject()) {
-        throw malformed("It is no JSON object.");
+        throw malformed("The manifest must be a JSON object.");
       }
       json.members(
           (name, value) -> {
@@ -138,13 +138,14 @@ record Manifest(int muster, String namespace, long revision, List<Item> items) {
 
     private void items(JsonStream json) throws IOException {
       if (!json.isArray()) {
-        throw malformed("Its \"items\" are no array.");
+        throw malformed("The field \"items\" must be an array.");
       }
       lists = true;
       json.elements(
           item -> {
             if (items.size() == TransferLimits.FILES_MAX) {
-              throw malformed("It lists more than " + TransferLimits.FILES_MAX + " items.");
+              throw malformed(
+                  "The manifest lists more than " + TransferLimits.FILES_MAX + " items.");
             }
             items.add(item(item));
           });
@@ -153,7 +154,7 @@ record Manifest(int muster, String namespace, long revision, List<Item> items) {
     private Item item(JsonStream json) throws IOException {
       String place = "items[" + items.size() + "]";
       if (!json.isObject()) {
-        throw malformed(place + " is no JSON object.");
+        throw malformed(place + " must be a JSON object.");
       }
       Map<String, String> texts = new HashMap<>();
       SortedMap<String, String> labels = new TreeMap<>();
@@ -169,7 +170,7 @@ record Manifest(int muster, String namespace, long revision, List<Item> items) {
           });
       for (String needed : List.of("name", "file", "contentType")) {
         if (!texts.containsKey(needed)) {
-          throw malformed(place + " lacks its \"" + needed + "\".");
+          throw malformed(place + " is missing \"" + needed + "\".");
         }
       }
       return new Item(
@@ -185,7 +186,7 @@ record Manifest(int muster, String namespace, long revision, List<Item> items) {
     private void labels(String place, JsonStream json, SortedMap<String, String> labels)
         throws IOException {
       if (!json.isObject()) {
-        throw malformed(place + " is no JSON object.");
+        throw malformed(place + " must be a JSON object.");
       }
       json.members(
           (name, value) -> {
@@ -199,22 +200,18 @@ record Manifest(int muster, String namespace, long revision, List<Item> items) {
     private String text(String place, JsonStream json) throws IOException {
       String text = json.text();
       if (text == null) {
-        throw malformed(place + " is no text.");
+        throw malformed(place + " must be a string.");
       }
       return text;
     }
 
     private TransferException otherVersion(String version) {
       return malformed(
-          "It is an archive of version "
-              + version
-              + "; this Muster reads version "
-              + VERSION
-              + ".");
+          "The archive has version " + version + "; this server supports version " + VERSION + ".");
     }
 
     private TransferException unknown(String place) {
-      return malformed("It has \"" + place + "\", which is unknown in version " + VERSION + ".");
+      return malformed("Unknown field \"" + place + "\" for version " + VERSION + ".");
     }
 
     private TransferException malformed(String message) {

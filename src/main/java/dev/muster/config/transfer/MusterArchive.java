@@ -75,7 +75,7 @@ public final class MusterArchive {
 
   private static TransferException tooLarge() {
     return new TransferException(
-        "The items are more than one archive may hold (%d items, %d bytes, %d packed); export them by prefixes."
+        "The export exceeds an archive limit (%d items, %d bytes, %d bytes compressed). Export one prefix at a time."
             .formatted(
                 TransferLimits.FILES_MAX - 1,
                 TransferLimits.CONTENTS_BYTES_MAX,
@@ -127,8 +127,7 @@ public final class MusterArchive {
       byte[] content = archive.files().get(item.file());
       listed.add(item.file());
       if (content == null) {
-        bundle.refuse(
-            item.file(), "The archive lacks this file of the item '" + item.name() + "'.");
+        bundle.refuse(item.file(), "Missing file for item '" + item.name() + "'.");
       } else {
         // The checksum is not compared: a file that was edited on the way is meant to be imported.
         bundle.add(

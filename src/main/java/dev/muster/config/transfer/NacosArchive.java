@@ -7,6 +7,7 @@ import dev.muster.format.Format;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.regex.Pattern;
 
 /**
  * What Nacos' console exports: a file {@code {group}/{dataId}} for each configuration, and what is
@@ -15,6 +16,7 @@ import java.util.SortedMap;
  */
 final class NacosArchive {
   private static final String DEFAULT_GROUP = "DEFAULT_GROUP/";
+  private static final Pattern ENCRYPTED_WITH_AES = Pattern.compile("/cipher-(?i:(kms-)?aes)-");
   private static final SortedMap<String, String> NO_LABELS = Collections.emptySortedMap();
 
   private static final Map<String, Format> TYPES =
@@ -29,28 +31,71 @@ final class NacosArchive {
 
   private NacosArchive() {}
 
-  static Bundle read(Archive archive) {
+  /** Nacos 1 may write no metadata file, so its layout is recognized too. */
+  static boolean matches(Archive archive) {
+    return hasMetadata(unwrap(archive))
+        || (archive.paths().allMatch(path -> path.split("/", -1).length == 2)
+            && archive
+                .paths()
+                .anyMatch(
+                    path ->
+                        path.startsWith(DEFAULT_GROUP) || ENCRYPTED_WITH_AES.matcher(path).find()));
+  }
+
+  /** Returns whether Nacos stores this data ID encrypted. It exports the decrypted content. */
+  static boolean isEncrypted(String path) {
+    return path.startsWith("cipher-", path.lastIndexOf('/') + 1);
+  }
+
+  static Bundle read(Archive upload) {
+    Archive archive = unwrap(upload);
     NacosMetadata metadata = NacosMetadata.read(archive);
     Bundle.Builder bundle = new Bundle.Builder();
-    for (Map.Entry<String, byte[]> file : archive.files().entrySet()) {
-      String path = file.getKey();
-      if (path.equals(NacosMetadata.FILE) || path.equals(NacosMetadata.FILE_OLD)) {
-        continue;
-      }
-      if (path.indexOf('/') < 1) {
-        bundle.refuse(path, "It is not in the folder of a group, as Nacos exports it.");
-        continue;
-      }
-      NacosMetadata.About known = metadata.of(path);
-      String name = path.startsWith(DEFAULT_GROUP) ? path.substring(DEFAULT_GROUP.length()) : path;
-      bundle.add(
-          path,
-          new Bundle.Item(
-              name,
-              new Content(type(known, name, file.getValue()), Bytes.wrap(file.getValue())),
-              new ItemMetadata(known.application(), known.description(), NO_LABELS)));
-    }
+    bundle.readFiles(
+        archive,
+        (path, content) -> {
+          if (path.indexOf('/') > 0) {
+            add(bundle, path, content, metadata.of(path));
+          } else if (!isMetadata(path)) {
+            bundle.refuse(path, "Expected a path of the form group/dataId.");
+          }
+        });
     return bundle.build("Nacos");
+  }
+
+  private static void add(
+      Bundle.Builder bundle, String path, byte[] content, NacosMetadata.About about) {
+    String group = path.substring(0, path.indexOf('/') + 1);
+    String name = group.equals(DEFAULT_GROUP) ? path.substring(group.length()) : path;
+    if (!group.equals(DEFAULT_GROUP)) {
+      bundle.warn(
+          "A Nacos group becomes the folder '%s'. Applications can load its items with muster.include."
+              .formatted(group));
+    }
+    bundle.add(
+        path,
+        new Bundle.Item(
+            name,
+            new Content(type(about, name, content), Bytes.wrap(content)),
+            new ItemMetadata(
+                about.application(), about.description(), NO_LABELS, isEncrypted(path))));
+  }
+
+  /** Removes the enclosing folder of an export that was extracted and zipped again. */
+  private static Archive unwrap(Archive archive) {
+    return archive
+        .commonFolder()
+        .map(archive::within)
+        .filter(NacosArchive::hasMetadata)
+        .orElse(archive);
+  }
+
+  private static boolean hasMetadata(Archive archive) {
+    return archive.paths().anyMatch(NacosArchive::isMetadata);
+  }
+
+  private static boolean isMetadata(String path) {
+    return path.equals(NacosMetadata.FILE) || path.equals(NacosMetadata.FILE_OLD);
   }
 
   private static String type(NacosMetadata.About known, String name, byte[] content) {

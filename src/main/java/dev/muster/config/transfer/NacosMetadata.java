@@ -77,7 +77,7 @@ final class NacosMetadata {
     if (content.length > TransferLimits.MANIFEST_BYTES_MAX) {
       throw new TransferException(
           file,
-          "It has "
+          "The file has "
               + content.length
               + " bytes; "
               + TransferLimits.MANIFEST_BYTES_MAX
@@ -118,11 +118,10 @@ final class NacosMetadata {
           malformed
               .getProblemMark()
               .map(mark -> "Line " + (mark.getLine() + 1) + ", column " + (mark.getColumn() + 1))
-              .orElse("Somewhere");
+              .orElse("Invalid YAML");
       throw new TransferException(FILE, place + ": " + malformed.getProblem() + ".");
     } catch (YamlEngineException malformed) {
-      throw new TransferException(
-          FILE, "This cannot be read as YAML: " + malformed.getMessage() + ".");
+      throw new TransferException(FILE, "Invalid YAML: " + malformed.getMessage() + ".");
     }
   }
 
@@ -165,7 +164,7 @@ final class NacosMetadata {
             fields.getOrDefault("appName", "")));
     if (about.size() > TransferLimits.FILES_MAX) {
       throw new TransferException(
-          FILE, "It tells of more than " + TransferLimits.FILES_MAX + " configurations.");
+          FILE, "The file lists more than " + TransferLimits.FILES_MAX + " configurations.");
     }
   }
 
@@ -194,7 +193,7 @@ final class NacosMetadata {
 
   private static int opened(Event event) {
     if (event instanceof AliasEvent) {
-      throw new TransferException(FILE, "It has an alias, which Nacos does not write.");
+      throw new TransferException(FILE, "YAML aliases are not supported in Nacos metadata.");
     }
     if (event instanceof MappingStartEvent || event instanceof SequenceStartEvent) {
       return 1;

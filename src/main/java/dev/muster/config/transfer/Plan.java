@@ -24,7 +24,7 @@ public record Plan(long revision, List<Step> steps) {
   public enum Mode {
     /** They stay. */
     MERGE,
-    /** They are deleted, but for secrets, which no bundle has. */
+    /** They are deleted, except secrets, which exports omit. */
     MIRROR
   }
 
@@ -43,15 +43,21 @@ public record Plan(long revision, List<Step> steps) {
    * @param after as it shall be; absent if it is deleted
    */
   public record Step(
-      String name, Action action, @Nullable Node before, Bundle.@Nullable Item after) {}
+      String name, Action action, @Nullable Node before, Bundle.@Nullable Item after) {
+    /** Returns whether the item is or becomes a secret. */
+    public boolean isSecret() {
+      return (before != null && Content.of(before).isSealed())
+          || (after != null && after.metadata().isSecret());
+    }
+  }
 
   /**
    * Compares.
    *
    * @param prefix of the items of the namespace that the bundle is to replace
-   * @throws TransferException if items have names that none may have
+   * @param items with valid names
    */
-  public static Plan of(State state, String namespace, String prefix, Bundle bundle, Mode mode) {
+  static Plan of(State state, String namespace, String prefix, List<Bundle.Item> items, Mode mode) {
     SortedMap<String, Node> present = new TreeMap<>();
     ConfigPages.page(state, namespace, prefix, "", Integer.MAX_VALUE)
         .items()
@@ -61,9 +67,9 @@ public record Plan(long revision, List<Step> steps) {
                 present.put(item.name(), item.node());
               }
             });
-    demandNames(namespace, bundle);
+
     List<Step> steps = new ArrayList<>();
-    for (Bundle.Item item : bundle.items().values()) {
+    for (Bundle.Item item : items) {
       Node before = Configs.find(state, namespace, item.name());
       Action action =
           before == null ? Action.CREATE : isSame(before, item) ? Action.UNCHANGED : Action.REPLACE;
@@ -75,22 +81,6 @@ public record Plan(long revision, List<Step> steps) {
     }
     steps.sort(Comparator.comparing(Step::name));
     return new Plan(state.revision(), steps);
-  }
-
-  private static void demandNames(String namespace, Bundle bundle) {
-    List<TransferException.Problem> problems = new ArrayList<>();
-    for (String name : bundle.items().keySet()) {
-      try {
-        Configs.path(namespace, name);
-      } catch (IllegalArgumentException invalid) {
-        if (problems.size() < TransferLimits.PROBLEMS_MAX) {
-          problems.add(new TransferException.Problem(name, String.valueOf(invalid.getMessage())));
-        }
-      }
-    }
-    if (!problems.isEmpty()) {
-      throw new TransferException(problems);
-    }
   }
 
   private static boolean isSame(Node node, Bundle.Item item) {

@@ -36,7 +36,7 @@ public final class TransferException extends RuntimeException {
     this(List.of(new Problem(file, message)));
   }
 
-  /** At least one, at most {@link TransferLimits#PROBLEMS_MAX}. */
+  /** Returns one problem for each invalid entry. */
   public List<Problem> problems() {
     return problems;
   }

@@ -17,8 +17,5 @@ public final class TransferLimits {
   /** Names, values and brackets of one JSON text: more than all items with all they can have. */
   public static final long JSON_TOKENS_MAX = 2_000_000;
 
-  /** Of what is wrong with an archive, the first so many are told. */
-  public static final int PROBLEMS_MAX = 100;
-
   private TransferLimits() {}
 }

@@ -2,7 +2,6 @@ package dev.muster.config.transfer;
 
 import dev.muster.config.Configs;
 import dev.muster.config.InvalidMetadataException;
-import dev.muster.config.MetadataChange;
 import dev.muster.config.Outcome;
 import dev.muster.config.Precondition;
 import dev.muster.config.Publication;
@@ -37,31 +36,55 @@ public class Transfers {
   public record Done(Plan.Step step, Outcome outcome) {}
 
   /**
-   * What keeps the plan's new items from being published in this state; may need long.
+   * Compares a bundle with the namespace and validates every change. May block.
    *
-   * @throws TransferException naming each of them
+   * @param prefix limits the items that {@link Plan.Mode#MIRROR} deletes
+   * @throws TransferException listing every entry that cannot be imported
    */
-  public void check(State state, String namespace, Plan plan) {
-    List<TransferException.Problem> problems = new ArrayList<>();
+  public Plan plan(State state, String namespace, String prefix, Bundle bundle, Plan.Mode mode) {
+    List<TransferException.Problem> problems = new ArrayList<>(bundle.problems());
+    List<Bundle.Item> items = new ArrayList<>();
+    for (Bundle.Item item : bundle.items().values()) {
+      try {
+        Configs.path(namespace, item.name());
+        items.add(item);
+      } catch (IllegalArgumentException invalid) {
+        problems.add(
+            new TransferException.Problem(item.name(), String.valueOf(invalid.getMessage())));
+      }
+    }
+    Plan plan = Plan.of(state, namespace, prefix, items, mode);
+    String encryptionError =
+        plan.steps().stream().anyMatch(Plan.Step::isSecret)
+            ? configs.encryptionError(state, namespace)
+            : null;
     for (Plan.Step step : plan.steps()) {
-      Bundle.Item after = step.after();
-      if (step.action() != Plan.Action.UNCHANGED) {
-        String fault = Rollouts.why(state, namespace, step.name());
-        fault = fault != null || after == null ? fault : fault(state, namespace, after);
-        if (fault != null && problems.size() < TransferLimits.PROBLEMS_MAX) {
-          problems.add(new TransferException.Problem(step.name(), fault));
-        }
+      String error =
+          step.isSecret() && encryptionError != null
+              ? "This item must be stored as a secret: " + encryptionError
+              : validate(state, namespace, step);
+      if (error != null) {
+        problems.add(new TransferException.Problem(step.name(), error));
       }
     }
     if (!problems.isEmpty()) {
       throw new TransferException(problems);
     }
+    return plan;
   }
 
-  private @Nullable String fault(State state, String namespace, Bundle.Item item) {
+  private @Nullable String validate(State state, String namespace, Plan.Step step) {
+    if (step.action() == Plan.Action.UNCHANGED) {
+      return null;
+    }
+    String rollout = Rollouts.why(state, namespace, step.name());
+    Bundle.Item item = step.after();
+    if (rollout != null || item == null) {
+      return rollout;
+    }
     try {
       Outcome.Refused refused =
-          configs.fault(state, namespace, item.name(), item.content(), item.metadata());
+          configs.validateImported(state, namespace, item.name(), item.content(), item.metadata());
       return refused == null ? null : refused.detail();
     } catch (InvalidMetadataException invalid) {
       return invalid.field() + ": " + invalid.getMessage();
@@ -121,13 +144,8 @@ public class Transfers {
       Bundle.Item after = step.after();
       return after == null
           ? configs.delete(namespace, step.name(), publication, precondition)
-          : configs.put(
-              namespace,
-              step.name(),
-              after.content(),
-              MetadataChange.to(after.metadata()),
-              publication,
-              precondition);
+          : configs.putImported(
+              namespace, step.name(), after.content(), after.metadata(), publication, precondition);
     }
   }
 }

@@ -62,13 +62,13 @@ final class ZipReader {
   /** What is in a zip archive; a {@link TransferException} if not all of it can be read. */
   static Archive read(byte[] bytes) {
     if (!isZip(bytes)) {
-      throw new TransferException("This is no zip archive.");
+      throw new TransferException("The file is not a zip archive.");
     }
     ZipReader reader = new ZipReader(bytes);
     try {
       return reader.read();
     } catch (IndexOutOfBoundsException beyond) {
-      throw damaged("something in it would be beyond its end");
+      throw damaged("an offset points past its end");
     } finally {
       reader.inflater.end();
     }
@@ -84,7 +84,7 @@ final class ZipReader {
     long begin = unsigned32(end + 16);
     long length = unsigned32(end + 12);
     if (begin + length > end) {
-      throw damaged("its directory is not where it should be");
+      throw damaged("its directory has an invalid offset");
     }
     directory = (int) begin;
     packedLeft = directory;
@@ -93,9 +93,9 @@ final class ZipReader {
       entry = take(entry);
     }
     if (entry != begin + length || (entries == 0 && directory > 0)) {
-      throw damaged("its directory does not list all that is in it");
+      throw damaged("its directory is incomplete");
     }
-    String comment = utf8("of the archive's comment", end + END_BYTES, commentBytes(end));
+    String comment = utf8("its comment", end + END_BYTES, commentBytes(end));
     return new Archive(files, links, comment);
   }
 
@@ -120,7 +120,10 @@ final class ZipReader {
       throw damaged("its directory cannot be read");
     }
     int nameBytes = unsigned16(entry + 28);
-    String name = utf8("of a file's name", entry + ENTRY_BYTES, nameBytes).replace('\\', '/');
+    String name =
+        utf8("a file name", entry + ENTRY_BYTES, nameBytes)
+            .replace('\\', '/')
+            .replaceFirst("^(?:\\./)++(?=.)", "");
     if (isLink(entry)) {
       links.add(name);
     } else if (!name.endsWith("/") && files.put(name, content(name, entry)) != null) {
@@ -138,11 +141,11 @@ final class ZipReader {
   private byte[] content(String name, int entry) {
     int method = unsigned16(entry + 10);
     if ((unsigned16(entry + 8) & ENCRYPTED) != 0) {
-      throw new TransferException(name, "It is encrypted, which an import cannot read.");
+      throw new TransferException(name, "The file is encrypted and cannot be imported.");
     }
     if (method != STORED && method != DEFLATED) {
       throw new TransferException(
-          name, "It is packed by zip's method " + method + "; use 'deflate', the usual one.");
+          name, "Unsupported compression method " + method + ". Use deflate.");
     }
     long packed = unsigned32(entry + 20);
     long length = unsigned32(entry + 24);
@@ -150,16 +153,16 @@ final class ZipReader {
       throw new TransferException(
           "The archive's files have more than "
               + TransferLimits.CONTENTS_BYTES_MAX
-              + " bytes together.");
+              + " bytes in total.");
     }
     long local = unsigned32(entry + 42);
     if (local > directory - LOCAL_BYTES || zip.getInt((int) local) != LOCAL) {
-      throw damaged(name + " is not where it should be");
+      throw damaged(name + " has an invalid offset");
     }
     long start = local + LOCAL_BYTES + unsigned16((int) local + 26) + unsigned16((int) local + 28);
     packedLeft -= packed;
     if (start + packed > directory || packedLeft < 0) {
-      throw damaged(name + " is not where it should be");
+      throw damaged(name + " has an invalid offset");
     }
     contentsLeft -= (int) length;
     byte[] content = new byte[(int) length];
@@ -170,7 +173,7 @@ final class ZipReader {
     CRC32 checksum = new CRC32();
     checksum.update(content);
     if (!whole || checksum.getValue() != unsigned32(entry + 16)) {
-      throw damaged(name + " is not what was packed");
+      throw damaged(name + " has the wrong size or checksum");
     }
     return content;
   }
@@ -214,7 +217,7 @@ final class ZipReader {
     try {
       return StandardCharsets.UTF_8.newDecoder().decode(zip.slice(at, length)).toString();
     } catch (CharacterCodingException malformed) {
-      throw damaged("the text " + what + " is not UTF-8");
+      throw damaged(what + " is not UTF-8");
     }
   }
 

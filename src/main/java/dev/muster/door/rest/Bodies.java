@@ -77,7 +77,7 @@ public final class Bodies {
     if (contentType != null && !isJson(contentType)) {
       throw new Problem(
           Code.UNSUPPORTED_MEDIA_TYPE,
-          "the body is '" + contentType + "'; here, send application/json in UTF-8");
+          "Unsupported Content-Type '" + contentType + "'. Send application/json in UTF-8.");
     }
   }
 
@@ -98,10 +98,11 @@ public final class Bodies {
     }
     if (request.headers().contains(HttpHeaderNames.CONTENT_LENGTH)) {
       throw new Problem(
-          Code.AMBIGUOUS_LENGTH, "send Content-Length or Transfer-Encoding, never both of them");
+          Code.AMBIGUOUS_LENGTH, "Send Content-Length or Transfer-Encoding, not both.");
     }
     if (codings.size() > 1 || !codings.get(0).trim().equalsIgnoreCase("chunked")) {
-      throw new Problem(Code.AMBIGUOUS_LENGTH, "the one Transfer-Encoding known here is 'chunked'");
+      throw new Problem(
+          Code.AMBIGUOUS_LENGTH, "The only supported Transfer-Encoding is 'chunked'.");
     }
   }
 
@@ -111,7 +112,7 @@ public final class Bodies {
     if (coding != null && !coding.trim().equalsIgnoreCase("identity")) {
       throw new Problem(
               Code.UNSUPPORTED_CONTENT_ENCODING,
-              "the body has a Content-Encoding; send it plainly, without that header")
+              "Content-Encoding is not supported. Send the body uncompressed.")
           .header("Accept-Encoding", "identity");
     }
   }
@@ -150,13 +151,11 @@ public final class Bodies {
     request.exceptionHandler(
         failure -> {
           vertx.cancelTimer(timer);
-          LOG.debugf(failure, "A body ended early");
+          LOG.debugf(failure, "Request body ended early");
           Problem problem =
               new Problem(
                   Code.MALFORMED_BODY,
-                  "the body is malformed, or ended before its end: each chunk is its size in"
-                      + " hexadecimal digits, a line end, as many bytes, a line end; the last has"
-                      + " size 0");
+                  "The request body is truncated or its chunked encoding is malformed.");
           // At once: the connection is closed as soon as this returns.
           AnswerWriter.writeAndFlush(context, Problems.answer(problem));
           emitter.fail(problem);
@@ -191,21 +190,17 @@ public final class Bodies {
   private static Problem tooSlow(int bytes, long timeoutMillis) {
     return new Problem(
             Code.BODY_TIMEOUT,
-            "of the body, "
-                + bytes
-                + " bytes came within "
+            "The request body timed out after "
                 + timeoutMillis
-                + " ms; the whole of it must")
+                + " ms, with "
+                + bytes
+                + " bytes received.")
         .with("maxMillis", timeoutMillis);
   }
 
   private static Problem tooLarge(long bytes, int bytesMax) {
     return new Problem(
-            Code.BODY_TOO_LARGE,
-            "the body has "
-                + (bytes == Long.MAX_VALUE ? "too many" : bytes + " or more")
-                + " bytes; allowed is at most "
-                + bytesMax)
+            Code.BODY_TOO_LARGE, "The request body exceeds the limit of " + bytesMax + " bytes.")
         .with("limit", "body.bytes")
         .with("value", bytes)
         .with("max", bytesMax);
@@ -213,7 +208,7 @@ public final class Bodies {
 
   /** What is wrong with a field of a body, given the rest of a sentence about it. */
   static Problem invalid(String field, String what) {
-    return new Problem(Code.INVALID_FIELD, "the field '" + field + "' " + what)
+    return new Problem(Code.INVALID_FIELD, Problem.sentence("The field '" + field + "' " + what))
         .with("field", field);
   }
 }

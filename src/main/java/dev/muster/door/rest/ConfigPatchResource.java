@@ -13,10 +13,13 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
+import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.ParameterIn;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -26,6 +29,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Configuration")
 public class ConfigPatchResource {
   static final String MERGE_PATCH = "application/merge-patch+json";
+  private static final Set<String> PARAMETERS =
+      Set.of(PropertiesResource.LINE, ConfigProblems.AUTHOR, ConfigProblems.MESSAGE);
 
   private final Configs configs;
   private final Fencing fencing;
@@ -40,25 +45,30 @@ public class ConfigPatchResource {
   @PATCH
   @Operation(
       operationId = "patchConfig",
-      summary = "Changes members of an item of JSON or YAML",
+      summary = "Patch a JSON or YAML item",
       description =
-          "A JSON merge patch (RFC 7396): what it does not name stays as it is. Patches of several"
-              + " writers at once all happen, one after the other. `inPlace` tells whether what was"
-              + " not changed, comments included, is written as it was.")
+          "Applies a JSON merge patch (RFC 7396). Concurrent patches are applied in sequence."
+              + " `inPlace` reports whether comments and formatting were preserved.")
   @RequestBody(
       required = true,
       content = @Content(mediaType = MERGE_PATCH, schema = @Schema(type = SchemaType.OBJECT)))
+  @Parameter(
+      name = PropertiesResource.LINE,
+      in = ParameterIn.QUERY,
+      description = PropertiesResource.LINE_DESCRIPTION,
+      schema = @Schema(type = SchemaType.INTEGER, minimum = "1"))
   @APIResponse(
       responseCode = "200",
-      description = "It was changed, or was so already",
+      description = "The item was patched or is unchanged",
       content =
           @Content(
               mediaType = MediaType.APPLICATION_JSON,
               schema = @Schema(implementation = ItemWritten.class)))
   @Fenced
   public Uni<Answer> patch(@Context RoutingContext context) {
-    Publication publication =
-        ConfigProblems.publication(context, Query.of(context, ConfigProblems.WRITE_PARAMETERS));
+    Query query = Query.of(context, PARAMETERS);
+    int line = PropertiesResource.line(query);
+    Publication publication = ConfigProblems.publication(context, query);
     Named name = Named.of(context);
     Configs.path(name.namespace(), name.item());
     Precondition precondition = ConfigProblems.precondition(context);
@@ -74,7 +84,12 @@ public class ConfigPatchResource {
                     .completionStage(
                         () ->
                             fenced.patch(
-                                name.namespace(), name.item(), patch, publication, precondition)))
+                                name.namespace(),
+                                name.item(),
+                                patch,
+                                line,
+                                publication,
+                                precondition)))
         .map(outcome -> ConfigItemResource.written(outcome, name, true));
   }
 }

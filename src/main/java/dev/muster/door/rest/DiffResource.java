@@ -136,7 +136,7 @@ public class DiffResource {
         return new Fault(
             known(syntax.line()), known(syntax.column()), syntax.message(), null, null);
       }
-      throw new IllegalStateException("no fault of a content: " + problem);
+      throw new IllegalStateException("Unexpected problem type: " + problem);
     }
 
     private static @Nullable Integer known(int place) {
@@ -194,23 +194,23 @@ public class DiffResource {
   @GET
   @Operation(
       operationId = "diffReleases",
-      summary = "What differs between two releases of an item",
+      summary = "Compare two releases of an item",
       description =
-          "`unified` is what `patch` reads; null if one side is no text. `keys` are the properties"
-              + " that differ, whatever their order and format; null if one side has none.")
+          "`unified` is a unified diff, or null if either side is binary. `keys` lists changed"
+              + " properties per document, or is null if either side is not structured.")
   @Parameter(
       name = FROM,
       in = ParameterIn.QUERY,
-      description = "A release's number, 0 for nothing; the one before `to` if absent",
+      description = "A release number, or 0 for empty content. Default: the release before `to`",
       schema = @Schema(type = SchemaType.INTEGER, format = "int64", minimum = "0"))
   @Parameter(
       name = TO,
       in = ParameterIn.QUERY,
-      description = "A release's number, 0 for nothing; the newest if absent",
+      description = "A release number, or 0 for empty content. Default: the latest release",
       schema = @Schema(type = SchemaType.INTEGER, format = "int64", minimum = "0"))
   @APIResponse(
       responseCode = "200",
-      description = "What differs",
+      description = "The differences",
       content = @Content(schema = @Schema(implementation = Diff.class)))
   public Uni<Answer> diff(@Context RoutingContext context) {
     Named item = Named.of(context);
@@ -236,14 +236,14 @@ public class DiffResource {
   @POST
   @Operation(
       operationId = "diffConfig",
-      summary = "What a content that is not yet published would change",
+      summary = "Preview and validate new content",
       description =
-          "The body is the content. Nothing is written. `problems` says why it would be refused, by"
-              + " its syntax or by a schema; it is empty if the content can be published.")
+          "Compares the body with a release without publishing it."
+              + " `problems` lists syntax errors and schema violations.")
   @Parameter(
       name = FROM,
       in = ParameterIn.QUERY,
-      description = "A release's number, 0 for nothing; the newest if absent",
+      description = "A release number, or 0 for empty content. Default: the latest release",
       schema = @Schema(type = SchemaType.INTEGER, format = "int64", minimum = "0"))
   @RequestBody(
       required = true,
@@ -253,7 +253,7 @@ public class DiffResource {
               schema = @Schema(type = SchemaType.STRING, format = "binary")))
   @APIResponse(
       responseCode = "200",
-      description = "What differs",
+      description = "The differences",
       content = @Content(schema = @Schema(implementation = Diff.class)))
   public Uni<Answer> preview(@Context RoutingContext context) {
     Named item = Named.of(context);
@@ -313,7 +313,11 @@ public class DiffResource {
     if (release == null) {
       throw new Problem(
               Code.UNKNOWN_RELEASE,
-              "release " + number + " of '" + item.item() + "' does not exist, or is not kept")
+              "Release "
+                  + number
+                  + " of '"
+                  + item.item()
+                  + "' does not exist or is no longer retained.")
           .at(state);
     }
     return Side.of(item, release);

@@ -2,14 +2,14 @@ package dev.muster.door.rest;
 
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.ConfigPages;
-import java.nio.charset.StandardCharsets;
+import dev.muster.config.Content;
 import java.util.Locale;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a listing of items is searched for: a part of the name, whatever its case, and a part of the
- * content, exactly, of contents that are UTF-8.
+ * content, exactly, of contents that are text.
  */
 record ItemSearch(@Nullable String inName, @Nullable String inContent)
     implements Predicate<ConfigPages.Item> {
@@ -43,7 +43,7 @@ record ItemSearch(@Nullable String inName, @Nullable String inContent)
   @Override
   public boolean test(ConfigPages.Item item) {
     return (inName == null || isIn(item.name(), inName))
-        && (inContent == null || isIn(item.node().data().array(), inContent));
+        && (inContent == null || contains(Content.of(item.node()), inContent));
   }
 
   /** Whatever its case. */
@@ -51,23 +51,8 @@ record ItemSearch(@Nullable String inName, @Nullable String inContent)
     return text.toLowerCase(Locale.ROOT).contains(wanted.toLowerCase(Locale.ROOT));
   }
 
-  private static boolean isIn(byte[] content, String text) {
-    byte[] wanted = text.getBytes(StandardCharsets.UTF_8);
-    byte first = wanted[0];
-    for (int at = 0; at <= content.length - wanted.length; at++) {
-      if (content[at] == first && matches(content, at, wanted)) {
-        return Payload.text(content) != null; // in other bytes it would be there by chance
-      }
-    }
-    return false;
-  }
-
-  private static boolean matches(byte[] content, int at, byte[] wanted) {
-    for (int i = 1; i < wanted.length; i++) {
-      if (content[at + i] != wanted[i]) {
-        return false;
-      }
-    }
-    return true;
+  private static boolean contains(Content content, String wanted) {
+    String text = content.text();
+    return text != null && text.contains(wanted);
   }
 }

@@ -15,16 +15,34 @@ final class MediaTypes {
   private MediaTypes() {}
 
   /**
-   * The type that a content is kept with: as sent, or {@link #DEFAULT} if none was, or that of a
-   * form.
+   * Returns the type to store a configuration item with: as {@link #ofBody}, but never multipart.
+   */
+  static String ofContent(@Nullable String sent) {
+    rejectMultipart(sent);
+    return ofBody(sent);
+  }
+
+  /** Rejects a form upload, whose envelope would be mistaken for the file. */
+  static void rejectMultipart(@Nullable String sent) {
+    if (sent != null && withoutParameters(sent).equals("multipart/form-data")) {
+      throw new Problem(
+          Code.UNSUPPORTED_MEDIA_TYPE,
+          "Multipart forms are not supported. Send the file as the request body, for example with `curl --data-binary @FILE`.");
+    }
+  }
+
+  static String withoutParameters(String type) {
+    return type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * Returns the type as sent, or {@link #DEFAULT} if it is missing or curl's default.
    *
    * @throws Problem {@link Code#UNSUPPORTED_MEDIA_TYPE}
    */
-  static String ofContent(@Nullable String sent) {
+  static String ofBody(@Nullable String sent) {
     String type = check(sent == null ? DEFAULT : sent);
-    int parameters = type.indexOf(';');
-    String bare = parameters < 0 ? type : type.substring(0, parameters).trim();
-    return bare.equalsIgnoreCase(FORM) ? DEFAULT : type;
+    return withoutParameters(type).equals(FORM) ? DEFAULT : type;
   }
 
   /**
@@ -36,8 +54,7 @@ final class MediaTypes {
     String trimmed = type.trim();
     if (!Content.isType(trimmed)) {
       throw new Problem(
-          Code.UNSUPPORTED_MEDIA_TYPE,
-          "Content-Type is kept with the content and must be " + Content.TYPE_RULE);
+          Code.UNSUPPORTED_MEDIA_TYPE, "Content-Type must be " + Content.TYPE_RULE + ".");
     }
     return trimmed;
   }
@@ -64,9 +81,10 @@ final class MediaTypes {
   private static Problem unsupported(@Nullable String sent, String... types) {
     return new Problem(
         Code.UNSUPPORTED_MEDIA_TYPE,
-        (sent == null ? "the body has no Content-Type" : "the body is '" + sent + "'")
-            + "; here, send "
-            + String.join(" or ", types));
+        (sent == null ? "Missing Content-Type" : "Unsupported Content-Type '" + sent + "'")
+            + ". Send "
+            + String.join(" or ", types)
+            + ".");
   }
 
   private static boolean isOneOf(String sent, String... types) {

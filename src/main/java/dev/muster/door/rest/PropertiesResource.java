@@ -9,7 +9,8 @@ import dev.muster.core.Node;
 import dev.muster.core.State;
 import dev.muster.door.rest.ConfigItemResource.ItemWritten;
 import dev.muster.door.rest.ConfigItemResource.Named;
-import dev.muster.format.Document;
+import dev.muster.format.Documents;
+import dev.muster.format.Encoding;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.Property;
@@ -24,15 +25,14 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.ParameterIn;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -43,9 +43,12 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Produces(MediaType.APPLICATION_JSON)
 public class PropertiesResource {
   static final String KEY = "key";
-  private static final Set<String> GET_PARAMETERS = Set.of(Query.CONSISTENCY, KEY);
+  static final String LINE = "line";
+  static final String LINE_DESCRIPTION =
+      "In an item with several documents, selects the document that contains this line";
+  private static final Set<String> GET_PARAMETERS = Set.of(Query.CONSISTENCY, KEY, LINE);
   private static final Set<String> WRITE_PARAMETERS =
-      Set.of(KEY, ConfigProblems.AUTHOR, ConfigProblems.MESSAGE);
+      Set.of(KEY, LINE, ConfigProblems.AUTHOR, ConfigProblems.MESSAGE);
 
   private final Configs configs;
   private final Reads reads;
@@ -72,8 +75,13 @@ public class PropertiesResource {
   @GET
   @Operation(
       operationId = "getProperty",
-      summary = "Shows one property of an item",
-      description = "Of YAML, JSON, TOML, HOCON, XML and properties.")
+      summary = "Get a property of an item",
+      description = "Supports YAML, JSON, TOML, HOCON, XML and properties.")
+  @Parameter(
+      name = LINE,
+      in = ParameterIn.QUERY,
+      description = LINE_DESCRIPTION,
+      schema = @Schema(type = SchemaType.INTEGER, minimum = "1"))
   @APIResponse(
       responseCode = "200",
       description = "The property",
@@ -83,6 +91,7 @@ public class PropertiesResource {
     Configs.path(name.namespace(), name.item());
     Query query = Query.of(context, GET_PARAMETERS);
     String key = key(query);
+    int line = line(query);
     return reads
         .state(context, query)
         .flatMap(
@@ -95,28 +104,33 @@ public class PropertiesResource {
               dev.muster.config.Content kept = dev.muster.config.Content.of(node);
               return Workers.run(
                   kept.isSealed() || Work.isLarge(kept.data().length()),
-                  () -> show(state, name, node, contents.of(context, state, name, kept), key));
+                  () ->
+                      show(state, name, node, contents.of(context, state, name, kept), key, line));
             });
   }
 
   private static Answer show(
-      State state, Named name, Node node, dev.muster.config.Content content, String key) {
+      State state, Named name, Node node, dev.muster.config.Content content, String key, int line) {
     Format format = content.format(name.item());
     if (!format.isStructured()) {
       throw new Problem(
               Code.UNSUPPORTED_FORMAT,
-              "the item '"
+              "Item '"
                   + name.item()
                   + "' is "
                   + Configs.contentType(node)
-                  + ", which has no properties")
+                  + ", which has no properties.")
           .with("format", format.contentType())
           .at(state);
     }
     Property property;
     try {
       property =
-          SingleProperty.get(Document.parse(format, content.data().array()), key).orElse(null);
+          content
+              .documents(name.item())
+              .forKey(key, line)
+              .flatMap(document -> SingleProperty.get(document, key))
+              .orElse(null);
     } catch (FormatException unclear) {
       throw new Problem(Code.UNSUPPORTED_FORMAT, String.valueOf(unclear.getMessage()))
           .with("problems", unclear.problems())
@@ -124,7 +138,7 @@ public class PropertiesResource {
     }
     if (property == null) {
       throw new Problem(
-              Code.UNKNOWN_PROPERTY, "the item '" + name.item() + "' has no property '" + key + "'")
+              Code.UNKNOWN_PROPERTY, "Item '" + name.item() + "' has no property '" + key + "'.")
           .at(state);
     }
     long revision = node.stat().modifiedRevision();
@@ -146,11 +160,15 @@ public class PropertiesResource {
     if (key == null || key.isEmpty() || key.length() > ConfigLimits.PROPERTY_KEY_CHARS_MAX) {
       throw Query.invalid(
           KEY,
-          "is the property's dotted key, 1 to "
+          "must be a dotted property key of 1 to "
               + ConfigLimits.PROPERTY_KEY_CHARS_MAX
               + " characters");
     }
     return key;
+  }
+
+  static int line(Query query) {
+    return (int) query.number(LINE, Documents.NO_LINE, 1, Integer.MAX_VALUE);
   }
 
   private Configs fenced(RoutingContext context, Named name) {
@@ -159,7 +177,8 @@ public class PropertiesResource {
   }
 
   /** What a write names, whatever it does there. */
-  private record Write(Named name, String key, Publication publication, Precondition precondition) {
+  private record Write(
+      Named name, String key, int line, Publication publication, Precondition precondition) {
     static Write of(RoutingContext context) {
       Query query = Query.of(context, WRITE_PARAMETERS);
       Named name = Named.of(context);
@@ -167,6 +186,7 @@ public class PropertiesResource {
       return new Write(
           name,
           PropertiesResource.key(query),
+          PropertiesResource.line(query),
           ConfigProblems.publication(context, query),
           ConfigProblems.precondition(context));
     }
@@ -175,26 +195,31 @@ public class PropertiesResource {
   @PUT
   @Operation(
       operationId = "putProperty",
-      summary = "Sets one property of an item; all else stays as it is written",
+      summary = "Set a property, preserving the rest of the file",
       description =
-          "Of properties, YAML and JSON; one that is not there is added. Several writers at once"
-              + " all succeed, one after the other.")
+          "Supports properties, YAML and JSON. A missing key is added."
+              + " Concurrent edits are applied in sequence.")
   @RequestBody(
       required = true,
       content =
           @Content(mediaType = MediaType.TEXT_PLAIN, schema = @Schema(type = SchemaType.STRING)))
+  @Parameter(
+      name = LINE,
+      in = ParameterIn.QUERY,
+      description = LINE_DESCRIPTION,
+      schema = @Schema(type = SchemaType.INTEGER, minimum = "1"))
   @APIResponse(
       responseCode = "200",
-      description = "It was set, or was so already",
+      description = "The property was set or already had this value",
       content = @Content(schema = @Schema(implementation = ItemWritten.class)))
   @Fenced
   public Uni<Answer> put(@Context RoutingContext context) {
     Write write = Write.of(context);
-    MediaTypes.demandUnlessDefault(
-        Headers.single(context, HttpHeaders.CONTENT_TYPE), MediaType.TEXT_PLAIN);
+    String type = MediaTypes.ofContent(Headers.single(context, HttpHeaders.CONTENT_TYPE));
+    MediaTypes.demandUnlessDefault(MediaTypes.withoutParameters(type), MediaType.TEXT_PLAIN);
     Configs fenced = fenced(context, write.name);
     return Bodies.bytes(context, ConfigLimits.PROPERTY_VALUE_BYTES_MAX)
-        .map(PropertiesResource::text)
+        .map(body -> text(type, body))
         .flatMap(
             value ->
                 Uni.createFrom()
@@ -205,6 +230,7 @@ public class PropertiesResource {
                                 write.name.item(),
                                 write.key,
                                 value,
+                                write.line,
                                 write.publication,
                                 write.precondition)))
         .map(outcome -> ConfigItemResource.written(outcome, write.name));
@@ -213,11 +239,16 @@ public class PropertiesResource {
   @DELETE
   @Operation(
       operationId = "deleteProperty",
-      summary = "Removes one property of an item; all else stays as it is written",
-      description = "Of properties, YAML and JSON, and no element of a list.")
+      summary = "Remove a property, preserving the rest of the file",
+      description = "Supports properties, YAML and JSON. List elements cannot be removed.")
+  @Parameter(
+      name = LINE,
+      in = ParameterIn.QUERY,
+      description = LINE_DESCRIPTION,
+      schema = @Schema(type = SchemaType.INTEGER, minimum = "1"))
   @APIResponse(
       responseCode = "200",
-      description = "It was removed",
+      description = "The property was removed",
       content = @Content(schema = @Schema(implementation = ItemWritten.class)))
   @Fenced
   public Uni<Answer> delete(@Context RoutingContext context) {
@@ -230,16 +261,17 @@ public class PropertiesResource {
                     write.name.namespace(),
                     write.name.item(),
                     write.key,
+                    write.line,
                     write.publication,
                     write.precondition))
         .map(outcome -> ConfigItemResource.written(outcome, write.name));
   }
 
-  private static String text(byte[] body) {
+  private static String text(String type, byte[] body) {
     try {
-      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(body)).toString();
-    } catch (CharacterCodingException malformed) {
-      throw new Problem(Code.INVALID_CONTENT, "the value is not UTF-8");
+      return Encoding.decode(body, Encoding.charset(type, body));
+    } catch (FormatException e) {
+      throw new Problem(Code.INVALID_CONTENT, "Invalid value. " + e.getMessage());
     }
   }
 }

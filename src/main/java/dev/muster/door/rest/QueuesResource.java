@@ -188,7 +188,7 @@ public class QueuesResource {
     Query.of(context, Set.of());
     Place place = RecipeRequests.place(context, Queues::place);
     Queues fenced = fencing.over(context, place.namespace(), queues, queues::over);
-    String type = MediaTypes.ofContent(Headers.single(context, HttpHeaders.CONTENT_TYPE));
+    String type = MediaTypes.ofBody(Headers.single(context, HttpHeaders.CONTENT_TYPE));
     return Bodies.bytes(context, CoordinationLimits.QUEUE_ITEM_BYTES_MAX)
         .flatMap(
             bytes ->

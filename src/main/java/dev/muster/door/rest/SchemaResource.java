@@ -59,10 +59,10 @@ public class SchemaResource {
   }
 
   @GET
-  @Operation(operationId = "getSchema", summary = "Reads a schema; long-polls")
+  @Operation(operationId = "getSchema", summary = "Get or long-poll a schema")
   @APIResponse(
       responseCode = "200",
-      description = "The schema as it was sent; `Muster-Schema-Scope` says what it covers",
+      description = "The stored schema, with its scope in `Muster-Schema-Scope`",
       content =
           @Content(
               mediaType = SCHEMA_JSON,
@@ -80,7 +80,7 @@ public class SchemaResource {
           if (schema == null) {
             ConfigProblems.demand(state, target.namespace);
             Problem unknown =
-                new Problem(Code.UNKNOWN_SCHEMA, "there is no schema of '" + target.name + "'");
+                new Problem(Code.UNKNOWN_SCHEMA, "No schema is set for '" + target.name + "'.");
             return new Look.Seen(EntityTag.ABSENT, () -> Problems.answer(unknown));
           }
           return new Look.Seen(
@@ -95,15 +95,14 @@ public class SchemaResource {
   @PUT
   @Operation(
       operationId = "putSchema",
-      summary = "Sets the schema of an item, or of all items below a folder",
+      summary = "Set the schema of an item or folder",
       description =
-          "Refused with 409 `items-violate-schema` if items that are there violate it, unless"
+          "Fails with 409 `items-violate-schema` if existing items violate it, unless"
               + " `existing=allow`: then they must satisfy it when they are published next.")
   @Parameter(
       name = SCOPE,
       in = ParameterIn.QUERY,
-      description =
-          "`item` (default): the item of this name; `prefix`: all items below the folder of it",
+      description = "`item` (default): the named item; `prefix`: all items in the named folder",
       schema =
           @org.eclipse.microprofile.openapi.annotations.media.Schema(
               type = SchemaType.STRING,
@@ -111,7 +110,7 @@ public class SchemaResource {
   @Parameter(
       name = EXISTING,
       in = ParameterIn.QUERY,
-      description = "`check` (default) or `allow`: whether items that are there may violate it",
+      description = "`check` (default) or `allow`: whether existing items may violate it",
       schema =
           @org.eclipse.microprofile.openapi.annotations.media.Schema(
               type = SchemaType.STRING,
@@ -126,7 +125,7 @@ public class SchemaResource {
                       type = SchemaType.OBJECT)))
   @APIResponse(
       responseCode = "200",
-      description = "It was replaced, or was so already",
+      description = "The schema was replaced or is unchanged",
       content =
           @Content(
               schema =
@@ -134,7 +133,7 @@ public class SchemaResource {
                       implementation = SchemaWritten.class)))
   @APIResponse(
       responseCode = "201",
-      description = "It was created",
+      description = "The schema was created",
       content =
           @Content(
               schema =
@@ -148,13 +147,13 @@ public class SchemaResource {
         switch (query.text(SCOPE, "item")) {
           case "item" -> Schemas.Scope.ITEM;
           case "prefix" -> Schemas.Scope.PREFIX;
-          default -> throw Query.invalid(SCOPE, "is item or prefix");
+          default -> throw Query.invalid(SCOPE, "must be item or prefix");
         };
     boolean allowed =
         switch (query.text(EXISTING, "check")) {
           case "check" -> false;
           case "allow" -> true;
-          default -> throw Query.invalid(EXISTING, "is check or allow");
+          default -> throw Query.invalid(EXISTING, "must be check or allow");
         };
     Precondition precondition = ConfigProblems.precondition(context);
     MediaTypes.demandUnlessDefault(
@@ -195,8 +194,8 @@ public class SchemaResource {
   }
 
   @DELETE
-  @Operation(operationId = "deleteSchema", summary = "Deletes a schema")
-  @APIResponse(responseCode = "200", description = "It is gone")
+  @Operation(operationId = "deleteSchema", summary = "Delete a schema")
+  @APIResponse(responseCode = "200", description = "The schema was deleted")
   @Fenced
   public Uni<Answer> delete(@Context RoutingContext context) {
     Query.of(context, Set.of());

@@ -55,12 +55,12 @@ public class SchemasResource {
       String namespace, List<SchemaLine> schemas, @Nullable String next, long revision) {}
 
   @GET
-  @Operation(operationId = "listSchemas", summary = "Lists schemas; long-polls")
+  @Operation(operationId = "listSchemas", summary = "List or long-poll schemas")
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @APIResponse(
       responseCode = "200",
-      description = "A page",
+      description = "A page of schemas",
       content =
           @Content(
               schema =

@@ -48,6 +48,7 @@ final class TransferRequests {
    * One item.
    *
    * @param result absent in a dry run, and for what did not change
+   * @param secret true if the item is stored as a secret; its diff is never returned
    */
   public record Step(
       String name,
@@ -55,7 +56,8 @@ final class TransferRequests {
       @Nullable String result,
       @Nullable Long revision,
       @Nullable String problem,
-      @Nullable String unified) {}
+      @Nullable String unified,
+      @Nullable Boolean secret) {}
 
   /** A file that is no item. */
   public record SkippedFile(String file, String why) {}
@@ -70,7 +72,8 @@ final class TransferRequests {
       int deleted,
       int unchanged,
       List<Step> steps,
-      List<SkippedFile> skipped) {}
+      List<SkippedFile> skipped,
+      List<String> warnings) {}
 
   /** How it shall be done. */
   record Wish(
@@ -83,12 +86,13 @@ final class TransferRequests {
     static Wish of(RoutingContext context, Query query, String namespace) {
       String mode = query.text(MODE, "merge");
       if (!mode.equals("merge") && !mode.equals("mirror")) {
-        throw Query.invalid(MODE, "is merge or mirror");
+        throw Query.invalid(MODE, "must be merge or mirror");
       }
       EntityTag.Condition condition = EntityTag.condition(context);
       if (condition instanceof EntityTag.Condition.Absent) {
         throw new Problem(
-            Code.INVALID_HEADER, "this takes If-Match with the ETag of a dry run, or nothing");
+            Code.INVALID_HEADER,
+            "If-None-Match is not supported here. Send If-Match with the ETag of a dry run.");
       }
       return new Wish(
           namespace,
@@ -123,7 +127,9 @@ final class TransferRequests {
                   && wanted.revision() != etag) {
                 throw new Problem(
                         Code.REVISION_CONFLICT,
-                        "something has changed since revision " + wanted.revision())
+                        "Items have changed since revision "
+                            + wanted.revision()
+                            + ". Repeat the dry run.")
                     .with("actual", etag)
                     .at(state);
               }
@@ -137,18 +143,20 @@ final class TransferRequests {
   private record Planned(Wish wish, Bundle bundle, Plan plan, List<Step> steps) {}
 
   private Planned planned(State state, Wish wish, String prefix, Bundle bundle) {
-    Plan plan =
-        reading(
-            () -> {
-              Plan made = Plan.of(state, wish.namespace, prefix, bundle, wish.mode);
-              transfers.check(state, wish.namespace, made);
-              return made;
-            });
+    Plan plan = reading(() -> transfers.plan(state, wish.namespace, prefix, bundle, wish.mode));
     List<Step> steps = new ArrayList<>();
     Diffs diffs = new Diffs(wish.diff ? RestLimits.TRANSFER_DIFF_CHARS_MAX : 0);
     for (Plan.Step step : plan.steps()) {
       String unified = diffs.next(step);
-      steps.add(new Step(step.name(), lower(step.action()), null, null, null, unified));
+      steps.add(
+          new Step(
+              step.name(),
+              lower(step.action()),
+              null,
+              null,
+              null,
+              unified,
+              Contents.mark(step.isSecret())));
     }
     return new Planned(wish, bundle, plan, steps);
   }
@@ -181,7 +189,7 @@ final class TransferRequests {
     private static @Nullable String unified(Plan.Step step) {
       Bundle.Item after = step.after();
       Content before = step.before() == null ? null : Content.of(step.before());
-      if (before != null && before.isSealed()) {
+      if (step.isSecret()) {
         return null;
       }
       TextDiff lines = ContentDiff.lines(before, after == null ? null : after.content());
@@ -237,7 +245,7 @@ final class TransferRequests {
               refused
                   + " of "
                   + outcomes.size()
-                  + " items were not written; the same request again does what is left")
+                  + " items were not written. Repeat the request to write the rest.")
           .with("transfer", transfer)
           .at(state);
     }
@@ -257,7 +265,7 @@ final class TransferRequests {
     } else if (outcome instanceof Outcome.Refused refused) {
       problem = refused.detail();
     }
-    return new Step(step.name, step.action, result, revision, problem, step.unified);
+    return new Step(step.name, step.action, result, revision, problem, step.unified, step.secret);
   }
 
   private static Transfer transfer(Planned planned, List<Step> steps, boolean dryRun) {
@@ -272,7 +280,8 @@ final class TransferRequests {
         steps,
         planned.bundle.skipped().stream()
             .map(skipped -> new SkippedFile(skipped.file(), skipped.why()))
-            .toList());
+            .toList(),
+        planned.bundle.warnings());
   }
 
   private static int count(Plan plan, Plan.Action action) {
@@ -292,7 +301,10 @@ final class TransferRequests {
     try {
       return work.get();
     } catch (TransferException invalid) {
-      throw new Problem(Code.INVALID_ARCHIVE, invalid.problems().get(0).toString())
+      int others = invalid.problems().size() - 1;
+      throw new Problem(
+              Code.INVALID_ARCHIVE,
+              invalid.problems().get(0) + (others == 0 ? "" : " (and " + others + " more)"))
           .with("problems", invalid.problems());
     }
   }

@@ -4,6 +4,7 @@ import dev.muster.config.Configs;
 import dev.muster.config.Namespaces;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.BundleFormat;
+import dev.muster.config.transfer.ImportOptions;
 import dev.muster.config.transfer.MusterArchive;
 import dev.muster.config.transfer.TransferLimits;
 import dev.muster.core.State;
@@ -15,7 +16,9 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
+import java.nio.charset.Charset;
 import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.ParameterIn;
@@ -38,6 +41,8 @@ public class TransferResource {
   private static final String UNDER = "under";
   private static final String FORMAT = "format";
   private static final String ENVIRONMENT = "environment";
+  private static final String ROOT = "root";
+  private static final String CHARSET = "charset";
   static final String SOURCE = "from";
   private static final String AUTO = "auto";
   private static final Set<String> EXPORT_PARAMETERS =
@@ -55,6 +60,8 @@ public class TransferResource {
       Set.of(
           FORMAT,
           ENVIRONMENT,
+          ROOT,
+          CHARSET,
           UNDER,
           TransferRequests.MODE,
           TransferRequests.DRY_RUN,
@@ -77,8 +84,8 @@ public class TransferResource {
   @Produces(ZIP)
   @Operation(
       operationId = "exportConfigs",
-      summary = "Exports items as a zip archive: plain files, and muster.json about them",
-      description = "As long as nothing changes in the namespace, the bytes are the same.")
+      summary = "Export items as a zip archive with a muster.json manifest",
+      description = "Exports of an unchanged namespace are identical. Secrets are omitted.")
   @Parameter(name = ConfigsResource.PREFIX, in = ParameterIn.QUERY)
   @APIResponse(
       responseCode = "200",
@@ -120,15 +127,14 @@ public class TransferResource {
   @Produces(MediaType.APPLICATION_JSON)
   @Operation(
       operationId = "importConfigs",
-      summary = "Takes items over from an archive",
+      summary = "Import items from an archive",
       description =
-          "Everything is checked before anything is written; then each item is published unless"
-              + " somebody changed it meanwhile. `If-Match` with the `ETag` of a dry run: only if"
-              + " the namespace is still as it was then.")
+          "Validates all entries, then publishes each item unless it was changed concurrently."
+              + " Send a dry run's `ETag` as `If-Match` to require an unchanged namespace.")
   @Parameter(
       name = FORMAT,
       in = ParameterIn.QUERY,
-      description = "What the body is; found out if absent",
+      description = "The archive format; detected by default",
       schema =
           @Schema(
               type = SchemaType.STRING,
@@ -137,12 +143,22 @@ public class TransferResource {
   @Parameter(
       name = ENVIRONMENT,
       in = ParameterIn.QUERY,
-      description = "Which environment of an Apollo export",
+      description = "The environment to import from an Apollo export",
       schema = @Schema(type = SchemaType.STRING))
   @Parameter(
       name = UNDER,
       in = ParameterIn.QUERY,
-      description = "The folder that the items get into",
+      description = "The destination folder",
+      schema = @Schema(type = SchemaType.STRING))
+  @Parameter(
+      name = ROOT,
+      in = ParameterIn.QUERY,
+      description = "Import only this folder of the archive, with names relative to it",
+      schema = @Schema(type = SchemaType.STRING))
+  @Parameter(
+      name = CHARSET,
+      in = ParameterIn.QUERY,
+      description = "The charset of text files that are not valid UTF-8",
       schema = @Schema(type = SchemaType.STRING))
   @RequestBody(
       required = true,
@@ -152,7 +168,7 @@ public class TransferResource {
               schema = @Schema(type = SchemaType.STRING, format = "binary")))
   @APIResponse(
       responseCode = "200",
-      description = "It is done, or would be",
+      description = "The applied changes, or the planned changes of a dry run",
       content = @Content(schema = @Schema(implementation = TransferRequests.Transfer.class)))
   public Uni<Answer> take(@Context RoutingContext context) {
     String namespace = ConfigProblems.namespace(RequestPath.of(context));
@@ -162,12 +178,14 @@ public class TransferResource {
     if (!under.isEmpty()) {
       Configs.path(namespace, under); // what is no path is refused before the body is read
     }
-    String environment = query.text(ENVIRONMENT, "");
+    MediaTypes.rejectMultipart(Headers.single(context, HttpHeaders.CONTENT_TYPE));
+    ImportOptions options =
+        new ImportOptions(query.text(ENVIRONMENT, ""), query.text(ROOT, ""), charset(query));
     BundleFormat format = format(query.text(FORMAT, AUTO));
     return requests.inTurn(
         () ->
             Bodies.bytes(context, TransferLimits.ARCHIVE_BYTES_MAX)
-                .flatMap(body -> TransferRequests.onWorker(() -> read(body, format, environment)))
+                .flatMap(body -> TransferRequests.onWorker(() -> read(body, format, options)))
                 .flatMap(
                     bundle ->
                         requests.transfer(
@@ -177,12 +195,17 @@ public class TransferResource {
                             state -> TransferRequests.revision(state, namespace))));
   }
 
-  private static Bundle read(byte[] body, @Nullable BundleFormat format, String environment) {
+  private static Bundle read(byte[] body, @Nullable BundleFormat format, ImportOptions options) {
     return TransferRequests.reading(
-        () ->
-            format == null
-                ? BundleFormat.readAny(body, environment)
-                : format.read(body, environment));
+        () -> format == null ? BundleFormat.readAny(body, options) : format.read(body, options));
+  }
+
+  private static Charset charset(Query query) {
+    try {
+      return Charset.forName(query.text(CHARSET, "UTF-8"));
+    } catch (IllegalArgumentException unknown) {
+      throw Query.invalid(CHARSET, "must be a charset name, such as ISO-8859-1 or GBK");
+    }
   }
 
   private static @Nullable BundleFormat format(String text) {
@@ -190,7 +213,9 @@ public class TransferResource {
         ? null
         : BundleFormat.of(text)
             .orElseThrow(
-                () -> Query.invalid(FORMAT, "is auto, muster, directory, nacos, consul or apollo"));
+                () ->
+                    Query.invalid(
+                        FORMAT, "must be auto, muster, directory, nacos, consul or apollo"));
   }
 
   // ---- from one to another
@@ -200,10 +225,8 @@ public class TransferResource {
   @Produces(MediaType.APPLICATION_JSON)
   @Operation(
       operationId = "copyConfigs",
-      summary = "Copies the items of another namespace into this one",
-      description =
-          "As an import of that namespace's export. The `ETag` of a dry run stands for both"
-              + " namespaces.")
+      summary = "Copy items from another namespace",
+      description = "Works like an import. The `ETag` of a dry run covers both namespaces.")
   @Parameter(
       name = SOURCE,
       in = ParameterIn.QUERY,
@@ -213,7 +236,7 @@ public class TransferResource {
   @Parameter(name = ConfigsResource.PREFIX, in = ParameterIn.QUERY)
   @APIResponse(
       responseCode = "200",
-      description = "It is done, or would be",
+      description = "The applied changes, or the planned changes of a dry run",
       content = @Content(schema = @Schema(implementation = TransferRequests.Transfer.class)))
   public Uni<Answer> copy(@Context RoutingContext context) {
     String namespace = ConfigProblems.namespace(RequestPath.of(context));
@@ -221,10 +244,10 @@ public class TransferResource {
     TransferRequests.Wish wish = TransferRequests.Wish.of(context, query, namespace);
     String source = query.text(SOURCE, "");
     if (!Namespaces.isName(source)) {
-      throw Query.invalid(SOURCE, "is the name of the namespace to copy from");
+      throw Query.invalid(SOURCE, "must be the name of the source namespace");
     }
     if (source.equals(namespace)) {
-      throw Query.invalid(SOURCE, "is another namespace than the one to copy to");
+      throw Query.invalid(SOURCE, "must differ from the destination namespace");
     }
     String prefix = query.text(ConfigsResource.PREFIX, "");
     return requests.inTurn(

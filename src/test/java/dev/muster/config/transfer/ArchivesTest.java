@@ -2,6 +2,7 @@ package dev.muster.config.transfer;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,7 +19,9 @@ import org.junit.jupiter.api.Test;
 
 class ArchivesTest {
   private static Bundle read(byte[] archive) {
-    return BundleFormat.readAny(archive, "");
+    Bundle bundle = BundleFormat.readAny(archive, ImportOptions.DEFAULT);
+    assertEquals(List.of(), bundle.problems());
+    return bundle;
   }
 
   private static void assertItem(Bundle bundle, String name, String type, String content) {
@@ -29,11 +32,18 @@ class ArchivesTest {
   }
 
   private static List<String> refusal(BundleFormat format, byte[] archive, String environment) {
-    return assertThrows(TransferException.class, () -> format.read(archive, environment))
-        .problems()
-        .stream()
-        .map(TransferException.Problem::toString)
-        .toList();
+    List<TransferException.Problem> problems;
+    try {
+      problems = format.read(archive, options(environment)).problems();
+    } catch (TransferException unreadable) {
+      problems = unreadable.problems();
+    }
+    assertFalse(problems.isEmpty(), "accepted");
+    return problems.stream().map(TransferException.Problem::toString).toList();
+  }
+
+  private static ImportOptions options(String environment) {
+    return new ImportOptions(environment, "", StandardCharsets.UTF_8);
   }
 
   // ---- our own
@@ -51,7 +61,7 @@ class ArchivesTest {
               new Content("application/x-" + items.size(), Bytes.wrap(new byte[] {0, -1, 7})),
               name.equals("a") ? metadata : ItemMetadata.NONE));
     }
-    Bundle bundle = new Bundle(items, List.of(), "");
+    Bundle bundle = new Bundle(items, List.of(), List.of(), List.of(), "");
     byte[] archive = MusterArchive.write(bundle, "shop", 42);
     Bundle again = read(archive);
     assertEquals(items, again.items());
@@ -67,7 +77,8 @@ class ArchivesTest {
             "a/b.yaml", new Content("application/yaml", Bytes.utf8("x: 1\n")), ItemMetadata.NONE);
     SortedMap<String, Bundle.Item> items = new TreeMap<>(Map.of("a/b.yaml", item));
     Archive archive =
-        Archive.read(MusterArchive.write(new Bundle(items, List.of(), ""), "shop", 1));
+        Archive.read(
+            MusterArchive.write(new Bundle(items, List.of(), List.of(), List.of(), ""), "shop", 1));
     assertEquals(
         "x: 1\n", new String(archive.files().get("items/a/b.yaml"), StandardCharsets.UTF_8));
     String manifest =
@@ -80,19 +91,19 @@ class ArchivesTest {
   void ourArchiveIsReadStrictly() {
     String item = "{\"name\":\"a\",\"file\":\"f\",\"contentType\":\"text/plain\"}";
     assertEquals(
-        List.of("f: The archive lacks this file of the item 'a'."),
+        List.of("f: Missing file for item 'a'."),
         refusal(
             BundleFormat.MUSTER,
             Zips.of("muster.json", "{\"muster\":1,\"items\":[" + item + "]}"),
             ""));
     assertEquals(
-        List.of("f: It is the item 'a', and so is f."),
+        List.of("f: Item 'a' is already defined by f."),
         refusal(
             BundleFormat.MUSTER,
             Zips.of("muster.json", "{\"muster\":1,\"items\":[" + item + "," + item + "]}", "f", ""),
             ""));
     assertEquals(
-        List.of("muster.json: It is an archive of version 2; this Muster reads version 1."),
+        List.of("muster.json: The archive has version 2; this server supports version 1."),
         refusal(BundleFormat.MUSTER, Zips.of("muster.json", "{\"muster\":2,\"items\":[]}"), ""));
     for (String malformed :
         List.of(
@@ -111,19 +122,19 @@ class ArchivesTest {
     String item = "{\"muster\":1,\"items\":[{\"name\":\"a\",\"file\":\"f\",\"contentType\":";
     Map.of(
             "{\"muster\":1,\"items\":[null]}",
-            "muster.json: items[0] is no JSON object.",
+            "muster.json: items[0] must be a JSON object.",
             item + "null}]}",
-            "muster.json: items[0].contentType is no text.",
+            "muster.json: items[0].contentType must be a string.",
             item + "\"a/b\",\"labels\":{\"zone\":null}}]}",
-            "muster.json: items[0].labels.zone is no text.",
+            "muster.json: items[0].labels.zone must be a string.",
             item + "\"a/b\",\"labels\":null}]}",
-            "muster.json: items[0].labels is no JSON object.",
+            "muster.json: items[0].labels must be a JSON object.",
             "{\"muster\":1,\"items\":{}}",
-            "muster.json: Its \"items\" are no array.",
+            "muster.json: The field \"items\" must be an array.",
             "{\"muster\":1,\"items\":[" + "{\"x\":[1]}" + "]}",
-            "muster.json: It has \"items[0].x\", which is unknown in version 1.",
+            "muster.json: Unknown field \"items[0].x\" for version 1.",
             "{\"muster\":1,\"items\":[{}]}",
-            "muster.json: items[0] lacks its \"name\".")
+            "muster.json: items[0] is missing \"name\".")
         .forEach(
             (manifest, message) ->
                 assertEquals(
@@ -136,13 +147,13 @@ class ArchivesTest {
   void manySmallValuesOfJsonAreRefused() {
     String item = "{\"name\":\"a\",\"file\":\"f\",\"contentType\":\"a/b\"},";
     assertEquals(
-        List.of("muster.json: It lists more than 10000 items."),
+        List.of("muster.json: The manifest lists more than 10000 items."),
         refusal(
             BundleFormat.MUSTER,
             Zips.of("muster.json", "{\"muster\":1,\"items\":[" + item.repeat(10_001)),
             ""));
     assertEquals(
-        List.of("muster.json: It has 8388609 bytes; 8388608 are allowed."),
+        List.of("muster.json: The file has 8388609 bytes; 8388608 are allowed."),
         refusal(
             BundleFormat.MUSTER,
             Zips.of("muster.json", " ".repeat(TransferLimits.MANIFEST_BYTES_MAX + 1)),
@@ -152,7 +163,7 @@ class ArchivesTest {
         refusal(BundleFormat.CONSUL, bytes("[" + "{},".repeat(10_001)), ""));
     String refusal =
         refusal(BundleFormat.CONSUL, bytes("[{\"x\":[" + "[],".repeat(1_000_000)), "").get(0);
-    assertTrue(refusal.startsWith("This cannot be read as JSON: Token count"), refusal);
+    assertTrue(refusal.startsWith("Invalid JSON: Token count"), refusal);
   }
 
   private static byte[] bytes(String text) {
@@ -278,10 +289,10 @@ class ArchivesTest {
   @Test
   void whatNacosWouldNotExportIsRefused() {
     assertEquals(
-        List.of("x: It is not in the folder of a group, as Nacos exports it."),
+        List.of("x: Expected a path of the form group/dataId."),
         refusal(BundleFormat.NACOS, Zips.of("x", ""), ""));
     assertEquals(
-        List.of("G1/a.yaml: It is the item 'G1/a.yaml', and so is DEFAULT_GROUP/G1/a.yaml."),
+        List.of("G1/a.yaml: Item 'G1/a.yaml' is already defined by DEFAULT_GROUP/G1/a.yaml."),
         refusal(BundleFormat.NACOS, Zips.of("DEFAULT_GROUP/G1/a.yaml", "", "G1/a.yaml", ""), ""));
     assertTrue(
         refusal(BundleFormat.NACOS, Zips.of("G/a", "", ".metadata.yml", "a: ["), "")
@@ -330,9 +341,9 @@ class ArchivesTest {
             .getBytes(StandardCharsets.UTF_8);
     assertEquals(
         List.of(
-            "a: Its \"value\" is not base64.",
-            "[1]: It has no \"key\".",
-            "b: Its \"value\" is not base64."),
+            "a: The \"value\" is not base64.",
+            "[1]: The entry has no \"key\".",
+            "b: The \"value\" is not base64."),
         refusal(BundleFormat.CONSUL, export, ""));
     for (String other : List.of("", "{}", "[", "x", "null")) {
       refusal(BundleFormat.CONSUL, other.getBytes(StandardCharsets.UTF_8), "");
@@ -354,7 +365,7 @@ class ArchivesTest {
   @Test
   void oneOfApollosEnvironmentsIsTaken() {
     assertEquals(BundleFormat.APOLLO, BundleFormat.detect(Archive.read(APOLLO)));
-    Bundle bundle = BundleFormat.APOLLO.read(APOLLO, "DEV");
+    Bundle bundle = BundleFormat.APOLLO.read(APOLLO, options("DEV"));
     assertEquals(3, bundle.items().size());
     assertItem(bundle, "shop/application.properties", "text/x-java-properties", "a=1");
     assertItem(bundle, "shop/logging.yml", "application/yaml", "b: 2");
@@ -438,12 +449,53 @@ class ArchivesTest {
 
   @Test
   void whichEnvironmentMustBeClear() {
-    String clear = "The export holds the environments DEV, PRO; name the one to take over.";
+    String clear =
+        "The export contains the environments DEV, PRO. Select one with the 'environment' parameter.";
     assertEquals(List.of(clear), refusal(BundleFormat.APOLLO, APOLLO, ""));
     assertEquals(List.of(clear), refusal(BundleFormat.APOLLO, APOLLO, "UAT"));
     assertEquals(
-        List.of("a/b: It is not named owner/app/environment/app+cluster+namespace."),
+        List.of("a/b: Expected a path of the form owner/app/environment/app+cluster+namespace."),
         refusal(BundleFormat.APOLLO, Zips.of("a/b", ""), ""));
+  }
+
+  @Test
+  void detectsApolloWithoutMetadataAndWarnsOfDrafts() {
+    Bundle bundle =
+        read(
+            Zips.of(
+                "pay/PRO/pay+default+application.properties",
+                "[{\"key\":\"a\",\"value\":\"1\"}]",
+                "__MACOSX/pay/._PRO",
+                "x"));
+    assertItem(bundle, "pay/application.properties", "text/x-java-properties", "a=1\n");
+    assertTrue(bundle.warnings().get(0).contains("drafts"));
+    assertItem(
+        read(Zips.of("team/pay/application+eu+big.yml", "a: 1")),
+        "team/pay/application+eu+big.yml",
+        "application/yaml",
+        "a: 1");
+  }
+
+  @Test
+  void findsNacosSecretsInOldAndRepackedExports() {
+    for (byte[] export :
+        List.of(
+            Zips.of("DEFAULT_GROUP/cipher-db.yml", "a: 1"),
+            Zips.of("PAY/cipher-aes-db.yml", "a: 1"),
+            Zips.of(
+                "out/PAY/cipher-db.yml",
+                "a: 1",
+                "out/.metadata.yml",
+                "",
+                "out/.DS_Store",
+                "x",
+                "__MACOSX/._out",
+                "x"))) {
+      assertEquals(
+          List.of(true),
+          read(export).items().values().stream().map(item -> item.metadata().isSecret()).toList());
+    }
+    assertEquals(1, read(Zips.of("cipher-db.yml", "a: 1")).warnings().size());
   }
 
   // ---- archives as such
@@ -453,7 +505,7 @@ class ArchivesTest {
     byte[] bomb = Zips.of("a", "\u0000".repeat(TransferLimits.CONTENTS_BYTES_MAX + 1));
     assertTrue(bomb.length < 1 << 20);
     assertEquals(
-        List.of("The archive's files have more than 67108864 bytes together."),
+        List.of("The archive's files have more than 67108864 bytes in total."),
         refusal(BundleFormat.DIRECTORY, bomb, ""));
     String[] files = new String[2 * (TransferLimits.FILES_MAX + 1)];
     for (int i = 0; i < files.length; i += 2) {
@@ -471,10 +523,12 @@ class ArchivesTest {
     for (int length = 4; length < 40; length++) {
       byte[] cut = Arrays.copyOf(whole, length);
       assertThrows(
-          TransferException.class, () -> BundleFormat.DIRECTORY.read(cut, ""), "length " + length);
+          TransferException.class,
+          () -> BundleFormat.DIRECTORY.read(cut, ImportOptions.DEFAULT),
+          "length " + length);
     }
     assertEquals(
-        List.of("This is no zip archive."), refusal(BundleFormat.NACOS, new byte[100], ""));
+        List.of("The file is not a zip archive."), refusal(BundleFormat.NACOS, new byte[100], ""));
   }
 
   @Test

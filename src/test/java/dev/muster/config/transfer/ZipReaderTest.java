@@ -94,7 +94,7 @@ class ZipReaderTest {
     for (int at = 30 + 1; at < 60; at++) {
       byte[] flipped = zip.clone();
       flipped[at] ^= 4;
-      assertEquals("The archive is damaged: a is not what was packed.", refusal(flipped));
+      assertEquals("The archive is damaged: a has the wrong size or checksum.", refusal(flipped));
     }
   }
 
@@ -105,26 +105,24 @@ class ZipReaderTest {
     for (int length : new int[] {0, 99_999, 100_001}) {
       byte[] other = zip.clone();
       littleEndian(other).putInt(directory + 24, length);
-      assertEquals("The archive is damaged: a is not what was packed.", refusal(other));
+      assertEquals("The archive is damaged: a has the wrong size or checksum.", refusal(other));
     }
     byte[] huge = zip.clone();
     littleEndian(huge).putInt(directory + 24, -1);
-    assertEquals("The archive's files have more than 67108864 bytes together.", refusal(huge));
+    assertEquals("The archive's files have more than 67108864 bytes in total.", refusal(huge));
     for (int field : new int[] {20, 42}) {
       for (int value : new int[] {-1, Integer.MAX_VALUE, zip.length, directory}) {
         byte[] other = zip.clone();
         littleEndian(other).putInt(directory + field, value);
-        assertEquals("The archive is damaged: a is not where it should be.", refusal(other));
+        assertEquals("The archive is damaged: a has an invalid offset.", refusal(other));
       }
     }
     byte[] encrypted = zip.clone();
     encrypted[directory + 8] |= 1;
-    assertEquals("a: It is encrypted, which an import cannot read.", refusal(encrypted));
+    assertEquals("a: The file is encrypted and cannot be imported.", refusal(encrypted));
     byte[] packedOtherwise = zip.clone();
     packedOtherwise[directory + 10] = 93;
-    assertEquals(
-        "a: It is packed by zip's method 93; use 'deflate', the usual one.",
-        refusal(packedOtherwise));
+    assertEquals("a: Unsupported compression method 93. Use deflate.", refusal(packedOtherwise));
   }
 
   /** Else a small archive would be unpacked a thousand times. */
@@ -144,7 +142,7 @@ class ZipReaderTest {
       System.arraycopy(zip, first + 42, zip, entry + 42, 4); // where it is
     }
     String refusal = refusal(zip);
-    assertTrue(refusal.endsWith(" is not where it should be."), refusal);
+    assertTrue(refusal.endsWith(" has an invalid offset."), refusal);
   }
 
   /** A folder has no content, whatever it says, and nobody unpacks it. */

@@ -2,6 +2,7 @@ package dev.muster.door.rest;
 
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.hasSize;
@@ -11,6 +12,7 @@ import dev.muster.config.transfer.Zips;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Exports of other systems, shaped as those write them, and what they become. */
@@ -173,7 +175,7 @@ class ForeignExportsTest {
     given().get(Http.item(namespace, "good")).then().statusCode(404);
     take(namespace, "", Zips.of("muster.json", "{\"muster\":1,\"items\":[null]}"))
         .statusCode(422)
-        .body("problems.message", hasItem("items[0] is no JSON object."));
+        .body("problems.message", hasItem("items[0] must be a JSON object."));
     take(
             namespace,
             "",
@@ -186,5 +188,88 @@ class ForeignExportsTest {
         .body("code", equalTo("invalid-archive"))
         .body("problems.file", contains("G/a"))
         .body("problems[0].message", startsWith("description: "));
+  }
+
+  @Test
+  void reportsEveryBadEntryAndWritesNothing() {
+    String namespace = Http.namespace();
+    // This server has no master key, so it cannot store the secret.
+    take(
+            namespace,
+            "?format=nacos",
+            Zips.of(
+                "stray",
+                "",
+                "G/../up.yml",
+                "",
+                "G/broken.json",
+                "{",
+                "G/cipher-aes-db.yml",
+                "a: 1",
+                "G/good.yml",
+                "a: 1"))
+        .statusCode(422)
+        .body(
+            "problems.file",
+            contains("stray", "G/../up.yml", "G/broken.json", "G/cipher-aes-db.yml"))
+        .body("problems[3].message", containsString("muster.secrets.key-file"));
+    given()
+        .get(Http.API + "/namespaces/" + namespace + "/configs")
+        .then()
+        .body("items", hasSize(0));
+  }
+
+  @Test
+  void importsEmptyItemsAndMultilineDescriptions() {
+    String namespace = Http.namespace();
+    String api = Http.API + "/namespaces/" + namespace;
+    take(
+            namespace,
+            "",
+            Zips.of(
+                "G/a.json",
+                "",
+                "G/b.xml",
+                "\n",
+                ".metadata.yml",
+                "metadata: [{group: G, dataId: a.json, desc: \"one\\r\\ntwo\"}]"))
+        .statusCode(200)
+        .body("created", equalTo(2))
+        .body("warnings", contains(containsString("'G/'")));
+    given().get(api + "/metadata/G/a.json").then().body("description", equalTo("one\r\ntwo"));
+    given().body("1").put(api + "/properties/G/a.json?key=a").then().statusCode(200);
+    assertItem(namespace, "G/a.json", "application/json", "{\n  \"a\": 1\n}\n");
+    given().post(api + "/history/G/a.json?rollback=1").then().statusCode(200);
+    assertItem(namespace, "G/a.json", "application/json", "");
+  }
+
+  @Test
+  void importsOneFolderOfARepository() {
+    String namespace = Http.namespace();
+    byte[] zip =
+        Zips.of("./repo-main/pom.xml", "<a/>", "./repo-main/config/proxy.conf", "listen 80;");
+    take(namespace, "?dryRun=true", zip).body("warnings", contains(containsString("repo-main/")));
+    take(namespace, "?root=missing", zip).statusCode(422);
+    take(namespace, "?root=repo-main/config", zip).body("steps.name", contains("proxy.conf"));
+    assertItem(namespace, "proxy.conf", "text/plain", "listen 80;");
+  }
+
+  @Test
+  void appliesTheCharsetOnlyToFilesThatAreNotUtf8() {
+    String namespace = Http.namespace();
+    byte[] export =
+"""
+[{"key": "latin.properties", "value": "YT3p"}, {"key": "utf.properties", "value": "YT3DqQ=="}]
+"""
+            .getBytes(StandardCharsets.UTF_8);
+    take(namespace, "", export).statusCode(422).body("problems.file", contains("latin.properties"));
+    take(namespace, "?charset=nope", export).statusCode(400).body("parameter", equalTo("charset"));
+    take(namespace, "?charset=latin1", export).statusCode(200);
+    for (String item : List.of("latin.properties", "utf.properties")) {
+      given()
+          .get(Http.API + "/namespaces/" + namespace + "/properties/" + item + "?key=a")
+          .then()
+          .body("value", equalTo("é"));
+    }
   }
 }

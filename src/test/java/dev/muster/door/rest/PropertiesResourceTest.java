@@ -128,7 +128,7 @@ class PropertiesResourceTest {
     publish(namespace, "app.yaml", "a:\n  b: 1\n");
     publish(namespace, "app.toml", "a = 1\n");
     publish(namespace, "x.txt", "a=1\n");
-    publish(namespace, "two.yaml", "a: 1\n---\nb: 2\n");
+    publish(namespace, "two.yaml", "a: 1\n---\na: 2\n");
     put(namespace, "app.yaml", "a", "1")
         .statusCode(422)
         .body("code", equalTo("inapplicable-change"));

@@ -202,7 +202,7 @@ class SchemaResourceTest {
     publish(namespace, "a/x.bin", "x").statusCode(201);
     schema(namespace, "b.txt", PORT);
     publish(namespace, "b.txt", "x").statusCode(422).body("code", equalTo("schema-violation"));
-    publish(namespace, "a/two.yaml", "a: 1\n---\nb: 1\n")
+    publish(namespace, "a/two.yaml", "a: 1\n---\nport: x\n")
         .statusCode(422)
         .body("problems[0].line", equalTo(3));
   }

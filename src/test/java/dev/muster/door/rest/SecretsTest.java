@@ -10,6 +10,7 @@ import static org.hamcrest.Matchers.notNullValue;
 import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.config.transfer.Zips;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
@@ -274,5 +275,19 @@ class SecretsTest {
         .statusCode(200)
         .body("created", equalTo(1))
         .body("skipped[0].file", endsWith("db.yaml"));
+  }
+
+  @Test
+  void importsEncryptedNacosItemsAsSecrets() {
+    as(admin)
+        .contentType("application/zip")
+        .body(Zips.of("DEFAULT_GROUP/cipher-aes-db.yaml", CONTENT))
+        .post(shop + "/import?diff=true")
+        .then()
+        .statusCode(200)
+        .body("steps[0].secret", equalTo(true))
+        .body("steps[0].unified", equalTo(null));
+    as(reader).get(shop + "/configs/cipher-aes-db.yaml").then().statusCode(403);
+    assertEquals(CONTENT, as(app).get(shop + "/configs/cipher-aes-db.yaml").asString());
   }
 }

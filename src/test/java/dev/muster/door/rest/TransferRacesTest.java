@@ -86,7 +86,7 @@ class TransferRacesTest {
   /** Nothing but the contested item was refused, whichever attempt it was. */
   private static String detail(Response refused) {
     int written = refused.path("transfer.steps.findAll { it.action != 'unchanged' }.size()");
-    return "1 of " + written + " items were not written; the same request again does what is left";
+    return "1 of " + written + " items were not written. Repeat the request to write the rest.";
   }
 
   @Test

@@ -1,0 +1,2 @@
+<!DOCTYPE settings>
+<settings/>
