@@ -218,7 +218,7 @@ test("a copy does what was shown, and nothing once that is no longer true", asyn
   const { page } = visitor;
   await visitor.go("/ns/store/configs?in=checkout");
   await page.getByRole("button", { name: "Copy to" }).click();
-  await page.getByLabel("To the namespace").selectOption("store-prod");
+  await page.getByLabel("Destination namespace").selectOption("store-prod");
   await page.getByRole("button", { name: "checkout/application.yaml" }).click();
   await page.getByRole("region", { name: "Changes of checkout/application.yaml" }).waitFor();
   await page.getByText("+  pool: 8").waitFor();
@@ -226,7 +226,7 @@ test("a copy does what was shown, and nothing once that is no longer true", asyn
 
   await publish("store-prod", "checkout/application.yaml", "db:\n  pool: 5\n");
   await page.getByRole("button", { name: /Change \d items/ }).click();
-  await page.getByText("Somebody has changed something since").waitFor();
+  await page.getByText("Items changed after this preview").waitFor();
   await page.getByText("-  pool: 5").waitFor();
   expect(await items("store-prod")).toHaveLength(1);
 

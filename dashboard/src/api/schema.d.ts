@@ -653,8 +653,8 @@ export interface paths {
         /** Returns the headers of the GET response without the body */
         head: operations["getConfigHead"];
         /**
-         * Changes members of an item of JSON or YAML
-         * @description A JSON merge patch (RFC 7396): what it does not name stays as it is. Patches of several writers at once all happen, one after the other. `inPlace` tells whether what was not changed, comments included, is written as it was.
+         * Patch a JSON or YAML item
+         * @description Applies a JSON merge patch (RFC 7396). Concurrent patches are applied in sequence. `inPlace` reports whether comments and formatting were preserved.
          */
         patch: operations["patchConfig"];
         trace?: never;
@@ -669,8 +669,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Copies the items of another namespace into this one
-         * @description As an import of that namespace's export. The `ETag` of a dry run stands for both namespaces.
+         * Copy items from another namespace
+         * @description Works like an import. The `ETag` of a dry run covers both namespaces.
          */
         post: operations["copyConfigs"];
         delete?: never;
@@ -724,14 +724,14 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * What differs between two releases of an item
-         * @description `unified` is what `patch` reads; null if one side is no text. `keys` are the properties that differ, whatever their order and format; null if one side has none.
+         * Compare two releases of an item
+         * @description `unified` is a unified diff, or null if either side is binary. `keys` lists changed properties per document, or is null if either side is not structured.
          */
         get: operations["diffReleases"];
         put?: never;
         /**
-         * What a content that is not yet published would change
-         * @description The body is the content. Nothing is written. `problems` says why it would be refused, by its syntax or by a schema; it is empty if the content can be published.
+         * Preview and validate new content
+         * @description Compares the body with a release without publishing it. `problems` lists syntax errors and schema violations.
          */
         post: operations["diffConfig"];
         delete?: never;
@@ -902,8 +902,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Exports items as a zip archive: plain files, and muster.json about them
-         * @description As long as nothing changes in the namespace, the bytes are the same.
+         * Export items as a zip archive with a muster.json manifest
+         * @description Exports of an unchanged namespace are identical. Secrets are omitted.
          */
         get: operations["exportConfigs"];
         put?: never;
@@ -1024,8 +1024,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Takes items over from an archive
-         * @description Everything is checked before anything is written; then each item is published unless somebody changed it meanwhile. `If-Match` with the `ETag` of a dry run: only if the namespace is still as it was then.
+         * Import items from an archive
+         * @description Validates all entries, then publishes each item unless it was changed concurrently. Send a dry run's `ETag` as `If-Match` to require an unchanged namespace.
          */
         post: operations["importConfigs"];
         delete?: never;
@@ -1201,19 +1201,19 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Shows one property of an item
-         * @description Of YAML, JSON, TOML, HOCON, XML and properties.
+         * Get a property of an item
+         * @description Supports YAML, JSON, TOML, HOCON, XML and properties.
          */
         get: operations["getProperty"];
         /**
-         * Sets one property of an item; all else stays as it is written
-         * @description Of properties, YAML and JSON; one that is not there is added. Several writers at once all succeed, one after the other.
+         * Set a property, preserving the rest of the file
+         * @description Supports properties, YAML and JSON. A missing key is added. Concurrent edits are applied in sequence.
          */
         put: operations["putProperty"];
         post?: never;
         /**
-         * Removes one property of an item; all else stays as it is written
-         * @description Of properties, YAML and JSON, and no element of a list.
+         * Remove a property, preserving the rest of the file
+         * @description Supports properties, YAML and JSON. List elements cannot be removed.
          */
         delete: operations["deleteProperty"];
         options?: never;
@@ -1370,7 +1370,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists schemas; long-polls */
+        /** List or long-poll schemas */
         get: operations["listSchemas"];
         put?: never;
         post?: never;
@@ -1387,15 +1387,15 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Reads a schema; long-polls */
+        /** Get or long-poll a schema */
         get: operations["getSchema"];
         /**
-         * Sets the schema of an item, or of all items below a folder
-         * @description Refused with 409 `items-violate-schema` if items that are there violate it, unless `existing=allow`: then they must satisfy it when they are published next.
+         * Set the schema of an item or folder
+         * @description Fails with 409 `items-violate-schema` if existing items violate it, unless `existing=allow`: then they must satisfy it when they are published next.
          */
         put: operations["putSchema"];
         post?: never;
-        /** Deletes a schema */
+        /** Delete a schema */
         delete: operations["deleteSchema"];
         options?: never;
         head?: never;
@@ -3829,6 +3829,7 @@ export interface components {
             result?: string;
             /** Format: int64 */
             revision?: number;
+            secret?: boolean;
             unified?: string;
         };
         Subscriber: {
@@ -3937,6 +3938,7 @@ export interface components {
             steps: components["schemas"]["Step"][];
             /** Format: int32 */
             unchanged: number;
+            warnings: string[];
         };
         Unresolved: {
             item: string;
@@ -4219,7 +4221,7 @@ export interface components {
         minRevision: number;
         /** @description `mirror` deletes items missing from the source; `merge` (default) keeps them */
         mode: "merge" | "mirror";
-        /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+        /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
         namespace: string;
         /** @description The effect of closing the stream: `expire` (default) starts the session's TTL; `end` ends the session immediately */
         onClose: "expire" | "end";
@@ -5621,7 +5623,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -5659,7 +5661,7 @@ export interface operations {
                 "If-None-Match"?: components["parameters"]["ifAbsent"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -5724,7 +5726,7 @@ export interface operations {
                 "If-Match"?: components["parameters"]["ifMatch"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -5768,7 +5770,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -5815,7 +5817,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -5859,7 +5861,7 @@ export interface operations {
             };
             path: {
                 barrier: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -5896,7 +5898,7 @@ export interface operations {
             };
             path: {
                 barrier: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -5946,7 +5948,7 @@ export interface operations {
             };
             path: {
                 barrier: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -5996,7 +5998,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6034,7 +6036,7 @@ export interface operations {
             };
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6088,7 +6090,7 @@ export interface operations {
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 number: string;
             };
@@ -6128,7 +6130,7 @@ export interface operations {
             };
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 number: string;
             };
@@ -6189,7 +6191,7 @@ export interface operations {
             };
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 number: string;
             };
@@ -6232,7 +6234,7 @@ export interface operations {
             };
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 number: string;
             };
@@ -6296,7 +6298,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6355,7 +6357,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6412,7 +6414,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6478,7 +6480,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6532,7 +6534,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6563,6 +6565,8 @@ export interface operations {
             query?: {
                 /** @description The author of the change, recorded in the history */
                 author?: components["parameters"]["author"];
+                /** @description In an item with several documents, selects the document that contains this line */
+                line?: number;
                 /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
             };
@@ -6575,7 +6579,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6586,7 +6590,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It was changed, or was so already */
+            /** @description The item was patched or is unchanged */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6636,14 +6640,14 @@ export interface operations {
                 "If-Match"?: components["parameters"]["ifMatch"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description It is done, or would be */
+            /** @description The applied changes, or the planned changes of a dry run */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6686,7 +6690,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6730,7 +6734,7 @@ export interface operations {
             };
             path: {
                 counter: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6771,7 +6775,7 @@ export interface operations {
             };
             path: {
                 counter: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6834,7 +6838,7 @@ export interface operations {
             };
             path: {
                 counter: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6888,7 +6892,7 @@ export interface operations {
             };
             path: {
                 counter: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6924,11 +6928,11 @@ export interface operations {
                 consistency?: components["parameters"]["consistency"];
                 /** @description The number of context lines around each change in `unified` (default 3) */
                 context?: components["parameters"]["context"];
-                /** @description A release's number, 0 for nothing; the one before `to` if absent */
+                /** @description A release number, or 0 for empty content. Default: the release before `to` */
                 from?: number;
                 /** @description Includes a side-by-side diff of all lines in `rows` */
                 rows?: components["parameters"]["rows"];
-                /** @description A release's number, 0 for nothing; the newest if absent */
+                /** @description A release number, or 0 for empty content. Default: the latest release */
                 to?: number;
             };
             header?: {
@@ -6938,14 +6942,14 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description What differs */
+            /** @description The differences */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6972,7 +6976,7 @@ export interface operations {
                 consistency?: components["parameters"]["consistency"];
                 /** @description The number of context lines around each change in `unified` (default 3) */
                 context?: components["parameters"]["context"];
-                /** @description A release's number, 0 for nothing; the newest if absent */
+                /** @description A release number, or 0 for empty content. Default: the latest release */
                 from?: number;
                 /** @description Includes a side-by-side diff of all lines in `rows` */
                 rows?: components["parameters"]["rows"];
@@ -6984,7 +6988,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6995,7 +6999,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description What differs */
+            /** @description The differences */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -7037,7 +7041,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7081,7 +7085,7 @@ export interface operations {
             };
             path: {
                 barrier: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7120,7 +7124,7 @@ export interface operations {
             };
             path: {
                 barrier: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -7188,7 +7192,7 @@ export interface operations {
             };
             path: {
                 barrier: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -7249,7 +7253,7 @@ export interface operations {
             };
             path: {
                 app: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7314,7 +7318,7 @@ export interface operations {
             };
             path: {
                 app: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7380,7 +7384,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7428,7 +7432,7 @@ export interface operations {
             };
             path: {
                 election: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7464,7 +7468,7 @@ export interface operations {
             header?: never;
             path: {
                 election: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7512,7 +7516,7 @@ export interface operations {
             header?: never;
             path: {
                 election: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7552,7 +7556,7 @@ export interface operations {
             };
             path: {
                 election: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -7606,7 +7610,7 @@ export interface operations {
             };
             path: {
                 election: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -7678,7 +7682,7 @@ export interface operations {
             };
             path: {
                 election: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -7720,7 +7724,7 @@ export interface operations {
             };
             path: {
                 election: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -7777,7 +7781,7 @@ export interface operations {
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7824,7 +7828,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7876,7 +7880,7 @@ export interface operations {
             };
             path: {
                 group: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7923,7 +7927,7 @@ export interface operations {
             path: {
                 group: string;
                 id: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7961,7 +7965,7 @@ export interface operations {
             path: {
                 group: string;
                 id: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8024,7 +8028,7 @@ export interface operations {
             path: {
                 group: string;
                 id: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8073,7 +8077,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8122,7 +8126,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8171,7 +8175,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8218,19 +8222,23 @@ export interface operations {
             query?: {
                 /** @description The author of the change, recorded in the history */
                 author?: components["parameters"]["author"];
+                /** @description The charset of text files that are not valid UTF-8 */
+                charset?: string;
                 /** @description Includes a diff of each text item in `unified` */
                 diff?: components["parameters"]["diff"];
                 /** @description Reports the changes without applying them */
                 dryRun?: components["parameters"]["dryRun"];
-                /** @description Which environment of an Apollo export */
+                /** @description The environment to import from an Apollo export */
                 environment?: string;
-                /** @description What the body is; found out if absent */
+                /** @description The archive format; detected by default */
                 format?: "auto" | "muster" | "directory" | "nacos" | "consul" | "apollo";
                 /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
                 /** @description `mirror` deletes items missing from the source; `merge` (default) keeps them */
                 mode?: components["parameters"]["mode"];
-                /** @description The folder that the items get into */
+                /** @description Import only this folder of the archive, with names relative to it */
+                root?: string;
+                /** @description The destination folder */
                 under?: string;
             };
             header?: {
@@ -8238,7 +8246,7 @@ export interface operations {
                 "If-Match"?: components["parameters"]["ifMatch"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8249,7 +8257,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It is done, or would be */
+            /** @description The applied changes, or the planned changes of a dry run */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8283,7 +8291,7 @@ export interface operations {
                 "Muster-Session-Secret"?: components["parameters"]["sessionSecretIfBound"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8342,7 +8350,7 @@ export interface operations {
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8381,7 +8389,7 @@ export interface operations {
             };
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8418,7 +8426,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8464,7 +8472,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8512,7 +8520,7 @@ export interface operations {
             };
             path: {
                 lock: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8548,7 +8556,7 @@ export interface operations {
             header?: never;
             path: {
                 lock: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8596,7 +8604,7 @@ export interface operations {
             header?: never;
             path: {
                 lock: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8636,7 +8644,7 @@ export interface operations {
             };
             path: {
                 locks: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -8690,7 +8698,7 @@ export interface operations {
             };
             path: {
                 locks: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -8762,7 +8770,7 @@ export interface operations {
             };
             path: {
                 locks: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -8809,7 +8817,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8854,7 +8862,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8904,6 +8912,8 @@ export interface operations {
                 consistency?: components["parameters"]["consistency"];
                 /** @description The property key, for example `db.url` or `hosts[0]` */
                 key: components["parameters"]["propertyKey"];
+                /** @description In an item with several documents, selects the document that contains this line */
+                line?: number;
             };
             header?: {
                 /** @description Delays the response until this node has applied the given revision */
@@ -8912,7 +8922,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8947,6 +8957,8 @@ export interface operations {
                 author?: components["parameters"]["author"];
                 /** @description The property key, for example `db.url` or `hosts[0]` */
                 key: components["parameters"]["propertyKey"];
+                /** @description In an item with several documents, selects the document that contains this line */
+                line?: number;
                 /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
             };
@@ -8959,7 +8971,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8970,7 +8982,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It was set, or was so already */
+            /** @description The property was set or already had this value */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9004,6 +9016,8 @@ export interface operations {
                 author?: components["parameters"]["author"];
                 /** @description The property key, for example `db.url` or `hosts[0]` */
                 key: components["parameters"]["propertyKey"];
+                /** @description In an item with several documents, selects the document that contains this line */
+                line?: number;
                 /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
             };
@@ -9016,14 +9030,14 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description It was removed */
+            /** @description The property was removed */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9066,7 +9080,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9113,7 +9127,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 queue: string;
             };
@@ -9152,7 +9166,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 queue: string;
                 session: string;
@@ -9196,7 +9210,7 @@ export interface operations {
                 "Muster-Session-Secret": components["parameters"]["sessionSecret"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 queue: string;
                 session: string;
@@ -9235,7 +9249,7 @@ export interface operations {
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 queue: string;
             };
@@ -9300,7 +9314,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9343,7 +9357,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9391,7 +9405,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9441,7 +9455,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9504,7 +9518,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9573,7 +9587,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9616,7 +9630,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9664,14 +9678,14 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page */
+            /** @description A page of schemas */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9707,7 +9721,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 target: string;
             };
@@ -9715,7 +9729,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The schema as it was sent; `Muster-Schema-Scope` says what it covers */
+            /** @description The stored schema, with its scope in `Muster-Schema-Scope` */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9739,9 +9753,9 @@ export interface operations {
     putSchema: {
         parameters: {
             query?: {
-                /** @description `check` (default) or `allow`: whether items that are there may violate it */
+                /** @description `check` (default) or `allow`: whether existing items may violate it */
                 existing?: "check" | "allow";
-                /** @description `item` (default): the item of this name; `prefix`: all items below the folder of it */
+                /** @description `item` (default): the named item; `prefix`: all items in the named folder */
                 scope?: "item" | "prefix";
             };
             header?: {
@@ -9753,7 +9767,7 @@ export interface operations {
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 target: string;
             };
@@ -9765,7 +9779,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It was replaced, or was so already */
+            /** @description The schema was replaced or is unchanged */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9776,7 +9790,7 @@ export interface operations {
                     "application/json": components["schemas"]["SchemaWritten"];
                 };
             };
-            /** @description It was created */
+            /** @description The schema was created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9819,7 +9833,7 @@ export interface operations {
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 target: string;
             };
@@ -9827,7 +9841,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description It is gone */
+            /** @description The schema was deleted */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9868,7 +9882,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9915,7 +9929,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 semaphore: string;
             };
@@ -9951,7 +9965,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 semaphore: string;
             };
@@ -9999,7 +10013,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 semaphore: string;
             };
@@ -10039,7 +10053,7 @@ export interface operations {
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 semaphore: string;
                 session: string;
@@ -10093,7 +10107,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 semaphore: string;
                 session: string;
@@ -10165,7 +10179,7 @@ export interface operations {
                 "Muster-Session-Secret"?: components["parameters"]["sessionSecretIfForOneself"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 semaphore: string;
                 session: string;
@@ -10223,7 +10237,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -10268,7 +10282,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10309,7 +10323,7 @@ export interface operations {
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10374,7 +10388,7 @@ export interface operations {
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10449,7 +10463,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10496,7 +10510,7 @@ export interface operations {
             };
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10534,7 +10548,7 @@ export interface operations {
             };
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10597,7 +10611,7 @@ export interface operations {
             };
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10639,7 +10653,7 @@ export interface operations {
             };
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10676,7 +10690,7 @@ export interface operations {
             };
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10711,7 +10725,7 @@ export interface operations {
             header?: never;
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10749,7 +10763,7 @@ export interface operations {
             header?: never;
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10784,7 +10798,7 @@ export interface operations {
             header?: never;
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10831,7 +10845,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10867,7 +10881,7 @@ export interface operations {
             };
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10900,7 +10914,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
                 subscriber: string;
@@ -10952,7 +10966,7 @@ export interface operations {
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
+                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };

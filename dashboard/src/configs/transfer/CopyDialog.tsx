@@ -5,7 +5,7 @@ import { useLater } from "../../ui/useLater";
 import { prefixOf } from "../names";
 import { TransferDialog } from "./TransferDialog";
 
-/** Brings items as they are here to another namespace: from staging to production, say. */
+/** Copies items to another namespace. */
 export function CopyDialog({
   namespace,
   folder,
@@ -29,25 +29,25 @@ export function CopyDialog({
         };
   return (
     <TransferDialog title={`Copy from ${namespace}`} order={order} onClose={onClose}>
-      <FormGroup label="To the namespace" fieldId="copy-target">
+      <FormGroup label="Destination namespace" fieldId="copy-target">
         <FormSelect id="copy-target" value={target} onChange={(_, value) => setTarget(value)}>
-          <FormSelectOption value="" label="Choose" isPlaceholder />
+          <FormSelectOption value="" label="Select a namespace" isPlaceholder />
           {others.map(({ name }) => (
             <FormSelectOption key={name} value={name} label={name} />
           ))}
         </FormSelect>
       </FormGroup>
-      <FormGroup label="Items that begin with" fieldId="copy-prefix">
+      <FormGroup label="Name prefix" fieldId="copy-prefix">
         <TextInput
           id="copy-prefix"
-          placeholder="all"
+          placeholder="All items"
           value={prefix}
           onChange={(_, value) => setPrefix(value)}
         />
       </FormGroup>
       <Switch
         id="copy-mirror"
-        label="Delete there what is not here"
+        label="Delete items missing from the source"
         isChecked={mirror}
         onChange={(_, checked) => setMirror(checked)}
       />

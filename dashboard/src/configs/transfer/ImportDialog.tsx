@@ -12,15 +12,22 @@ import { useLater } from "../../ui/useLater";
 import { TransferDialog } from "./TransferDialog";
 
 const FORMATS = [
-  ["auto", "Found out by itself"],
-  ["muster", "Muster's export"],
-  ["directory", "A directory of files"],
+  ["auto", "Detect automatically"],
+  ["muster", "Muster export"],
+  ["directory", "Directory or git archive"],
   ["nacos", "Nacos"],
   ["consul", "Consul"],
   ["apollo", "Apollo"],
 ] as const;
 
-/** Takes items over from an archive. */
+const FIELDS = [
+  { name: "under", label: "Destination folder", placeholder: "Namespace root" },
+  { name: "root", label: "Archive root", placeholder: "Whole archive" },
+  { name: "charset", label: "Charset of non-UTF-8 files", placeholder: "For example, GBK" },
+  { name: "environment", label: "Apollo environment", placeholder: "For example, PRO" },
+] as const;
+
+/** Imports items from an archive. */
 export function ImportDialog({
   namespace,
   folder,
@@ -32,16 +39,16 @@ export function ImportDialog({
 }) {
   const [file, setFile] = useState<File>();
   const [format, setFormat] = useState("auto");
-  const [under, setUnder] = useState(folder);
-  const [environment, setEnvironment] = useState("");
+  const [fields, setFields] = useState({ under: folder, root: "", charset: "", environment: "" });
   const [mirror, setMirror] = useState(false);
-  const [laterUnder, laterEnvironment] = [useLater(under, 400), useLater(environment, 400)];
+  const debounced = useLater(fields, 400);
+  const mayBeApollo = format === "auto" || format === "apollo";
   const order = file && {
     path: pathIn(namespace, "import"),
     query: {
       format: format === "auto" ? undefined : format,
-      under: laterUnder,
-      environment: laterEnvironment,
+      ...debounced,
+      charset: debounced.charset || undefined,
       mode: mirror ? "mirror" : undefined,
     },
     file,
@@ -52,41 +59,35 @@ export function ImportDialog({
         <FileUpload
           id="import-file"
           filename={file?.name ?? ""}
-          filenamePlaceholder="Drop a zip here, or a JSON export of Consul"
-          browseButtonText="Choose"
+          filenamePlaceholder="Drop a zip archive or a Consul JSON export"
+          browseButtonText="Browse"
           hideDefaultPreview
           onFileInputChange={(_, chosen) => setFile(chosen)}
           onClearClick={() => setFile(undefined)}
         />
       </FormGroup>
-      <FormGroup label="What it is" fieldId="import-format">
+      <FormGroup label="Format" fieldId="import-format">
         <FormSelect id="import-format" value={format} onChange={(_, value) => setFormat(value)}>
           {FORMATS.map(([value, label]) => (
             <FormSelectOption key={value} value={value} label={label} />
           ))}
         </FormSelect>
       </FormGroup>
-      <FormGroup label="Into the folder" fieldId="import-under">
-        <TextInput
-          id="import-under"
-          placeholder="the namespace itself"
-          value={under}
-          onChange={(_, value) => setUnder(value)}
-        />
-      </FormGroup>
-      {format === "apollo" && (
-        <FormGroup label="Environment" fieldId="import-environment">
-          <TextInput
-            id="import-environment"
-            placeholder="PRO"
-            value={environment}
-            onChange={(_, value) => setEnvironment(value)}
-          />
-        </FormGroup>
+      {FIELDS.filter(({ name }) => name !== "environment" || mayBeApollo).map(
+        ({ name, label, placeholder }) => (
+          <FormGroup key={name} label={label} fieldId={`import-${name}`}>
+            <TextInput
+              id={`import-${name}`}
+              placeholder={placeholder}
+              value={fields[name]}
+              onChange={(_, value) => setFields({ ...fields, [name]: value })}
+            />
+          </FormGroup>
+        ),
       )}
       <Switch
         id="import-mirror"
-        label="Delete what the archive lacks"
+        label="Delete items missing from the archive"
         isChecked={mirror}
         onChange={(_, checked) => setMirror(checked)}
       />

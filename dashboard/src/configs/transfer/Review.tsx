@@ -11,7 +11,7 @@ const COLOURS: Readonly<Record<string, "green" | "blue" | "red">> = {
   delete: "red",
 };
 
-/** What would become of each item; the differences of the one that is chosen. */
+/** Lists the planned changes and warnings, and shows the selected item's diff. */
 export function Review({ transfer }: { transfer: Transfer }) {
   const steps = useMemo(
     () => transfer.steps.filter(({ action }) => action !== "unchanged"),
@@ -38,7 +38,7 @@ export function Review({ transfer }: { transfer: Transfer }) {
         ),
       },
       {
-        name: "What",
+        name: "Action",
         width: "6.5rem",
         cell: ({ action }) => (
           <Label isCompact color={COLOURS[action] ?? "grey"}>
@@ -56,9 +56,16 @@ export function Review({ transfer }: { transfer: Transfer }) {
           `${whole(transfer.created)} new`,
           `${whole(transfer.replaced)} replaced`,
           `${whole(transfer.deleted)} deleted`,
-          `${whole(transfer.unchanged)} as they are`,
+          `${whole(transfer.unchanged)} unchanged`,
         ].join(" · ")}
       </p>
+      {transfer.warnings.length > 0 && (
+        <Alert isInline variant="warning" component="h2" title="Review before you continue">
+          {transfer.warnings.map((warning) => (
+            <p key={warning}>{warning}</p>
+          ))}
+        </Alert>
+      )}
       {transfer.skipped.length > 0 && (
         <Alert
           isInline
@@ -67,7 +74,7 @@ export function Review({ transfer }: { transfer: Transfer }) {
           isExpandable
           title={`${counted(transfer.skipped.length, "file")} skipped`}
         >
-          {transfer.skipped.slice(0, 50).map(({ file, why }) => (
+          {transfer.skipped.map(({ file, why }) => (
             <div key={file}>
               <code>{file}</code> {why}
             </div>
@@ -77,12 +84,16 @@ export function Review({ transfer }: { transfer: Transfer }) {
       {shown && (
         <div className="config-review">
           <VirtualTable
-            label="What would happen"
+            label="Planned changes"
             rows={steps}
             columns={columns}
             keyOf={({ name }) => name}
           />
-          <UnifiedDiff of={shown.name} text={shown.unified} />
+          {shown.secret ? (
+            <p className="muster-subtle">This item is stored as a secret. Its content is hidden.</p>
+          ) : (
+            <UnifiedDiff of={shown.name} text={shown.unified} />
+          )}
         </div>
       )}
     </>

@@ -16,14 +16,14 @@ import type { ApiProblem } from "../../api/http";
 import { ProblemAlert } from "../../ui/Loaded";
 import { notify } from "../../ui/notices";
 import { counted } from "../../ui/numbers";
-import { carryOut, keyOf, plan, type Order, type Transfer } from "./api";
+import { apply, keyOf, plan, type Order, type Transfer } from "./api";
 import { Review } from "./Review";
 
 function changesOf({ created, replaced, deleted }: Transfer): number {
   return created + replaced + deleted;
 }
 
-/** Shows what an import or a copy would do, as soon as enough is known of it; then does just that. */
+/** Previews an import or copy with a dry run, then applies exactly that plan. */
 export function TransferDialog({
   title,
   order,
@@ -47,8 +47,9 @@ export function TransferDialog({
   });
   const doing = useMutation<Transfer>({
     mutationFn: () => {
-      if (order === undefined || planned.data === undefined) throw new Error("nothing is planned");
-      return carryOut(order, planned.data.tag, message);
+      if (order === undefined || planned.data === undefined)
+        throw new Error("No preview is available.");
+      return apply(order, planned.data.tag, message);
     },
     onSuccess: (done) => {
       notify(`${counted(changesOf(done), "item")} changed in ${done.namespace}`);
@@ -73,10 +74,10 @@ export function TransferDialog({
         >
           {children}
           {changes > 0 && (
-            <FormGroup label="Why" fieldId="transfer-message">
+            <FormGroup label="Release message" fieldId="transfer-message">
               <TextInput
                 id="transfer-message"
-                placeholder="The releases' message; else where they come from"
+                placeholder="Defaults to the source of the items"
                 value={message}
                 onChange={(_, value) => setMessage(value)}
               />
@@ -102,13 +103,11 @@ export function TransferDialog({
   );
 }
 
-const FAULTS_MAX = 20;
-
 function Refused({ problem }: { problem: ApiProblem }) {
   if (problem.status === 412) {
     return (
-      <Alert isInline component="h2" variant="warning" title="Somebody has changed something since">
-        Nothing was written. Below is what would happen now.
+      <Alert isInline component="h2" variant="warning" title="Items changed after this preview">
+        Nothing was written. Review the updated preview below.
       </Alert>
     );
   }
@@ -120,14 +119,13 @@ function Refused({ problem }: { problem: ApiProblem }) {
   return (
     <>
       <ProblemAlert problem={problem} />
-      {faults.length > 0 && (
-        <ul className="config-faults">
-          {faults.slice(0, FAULTS_MAX).map(({ file, item, message }, index) => (
+      {faults.length > 1 && (
+        <ul className="config-faults" aria-label="Invalid entries">
+          {faults.map(({ file, item, message }, index) => (
             <li key={index}>
               <code>{item ?? file}</code> {message}
             </li>
           ))}
-          {faults.length > FAULTS_MAX && <li>and {faults.length - FAULTS_MAX} more</li>}
         </ul>
       )}
     </>

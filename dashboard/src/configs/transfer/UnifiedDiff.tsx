@@ -15,7 +15,9 @@ export function UnifiedDiff({ of, text }: { of: string; text: string | undefined
     <div className="config-diff" role="region" aria-label={`Changes of ${of}`} tabIndex={0}>
       {lines.length === 0 ? (
         <p className="muster-subtle">
-          {text === undefined ? "Its differences are not shown." : "The text stays as it is."}
+          {text === undefined
+            ? "No diff is available for binary or very large changes."
+            : "The text is unchanged."}
         </p>
       ) : (
         <pre>

@@ -32,7 +32,7 @@ function typeOf(file: File): string {
 }
 
 /** The server takes for JSON whatever is no archive; of a damaged one it would say that its JSON is wrong. */
-async function demandKnown(file: File): Promise<void> {
+async function checkFileType(file: File): Promise<void> {
   const beginning = await file.slice(0, 100).text();
   if (/^(PK|\s*[[{])/.test(beginning)) return;
   throw new ApiProblem(
@@ -44,13 +44,13 @@ async function demandKnown(file: File): Promise<void> {
 
 /** Tells what would happen. */
 export async function plan(order: Order): Promise<Plan> {
-  if (order.file) await demandKnown(order.file);
+  if (order.file) await checkFileType(order.file);
   const { data, headers } = await send(order, { dryRun: "true", diff: "true" });
   return { transfer: data, tag: headers.get("ETag") ?? "" };
 }
 
 /** Does exactly what a plan has shown; refused if anything has changed since. */
-export async function carryOut(order: Order, tag: string, message: string): Promise<Transfer> {
+export async function apply(order: Order, tag: string, message: string): Promise<Transfer> {
   const said = { author: AUTHOR.get(), message };
   return (await send(order, said, { "If-Match": tag })).data;
 }

@@ -1,5 +1,7 @@
 package dev.muster.config;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.muster.core.Bytes;
 import dev.muster.core.LimitExceededException;
 import dev.muster.core.Limits;
@@ -118,7 +120,7 @@ public record Content(String type, Bytes data, boolean isSealed) {
   }
 
   private boolean hasGenericType() {
-    return type.equals(TYPE_DEFAULT) || Format.ofContentType(type) == Format.TEXT;
+    return type.startsWith(TYPE_DEFAULT) || Format.ofContentType(type) == Format.TEXT;
   }
 
   private static boolean isGenericConf(String item) {
@@ -151,7 +153,9 @@ public record Content(String type, Bytes data, boolean isSealed) {
   /** Decodes the data, keeping a byte order mark. Returns null if it is encrypted or not text. */
   public @Nullable String text() {
     try {
-      return isSealed ? null : Encoding.decode(data.array(), charset());
+      // Some clients add a charset to every type, and any bytes are valid ISO-8859-1.
+      Charset charset = Format.ofContentType(type).isText() ? charset() : UTF_8;
+      return isSealed ? null : Encoding.decode(data.array(), charset);
     } catch (FormatException binary) {
       return null;
     }

@@ -209,7 +209,7 @@ final class YamlReader {
       return scalar.text();
     }
     throw new FormatException(
-        Problem.at(span(event), "This key is a mapping or a sequence; keys must be scalars."));
+        Problem.at(span(event), "A key must be a scalar. Quote text that starts with '[' or '{'."));
   }
 
   private static void merge(Value value, Span place, List<Mapping> into) {

@@ -1,7 +1,7 @@
 package dev.muster.config;
 
-import static io.restassured.RestAssured.given;
 import static dev.muster.format.Documents.NO_LINE;
+import static io.restassured.RestAssured.given;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;

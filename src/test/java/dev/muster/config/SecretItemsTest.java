@@ -331,6 +331,6 @@ class SecretItemsTest {
     put(configs, "b", "x: 1", MetadataChange.NONE);
     Bundle bundle = Bundle.of(ledger.local(), "n", "");
     assertEquals(List.of("b"), List.copyOf(bundle.items().keySet()));
-    assertEquals(List.of(new Bundle.Skipped("a", "It is secret.")), bundle.skipped());
+    assertEquals(List.of(new Bundle.Skipped("a", "is a secret")), bundle.skipped());
   }
 }

@@ -155,19 +155,19 @@ class SchemaCheckTest {
         "{\"properties\": []} | /properties",
         "[] | object, true or false",
         "{\"type\": | Line 1",
-        "{\"$schema\": \"https://example.org/other\"} | is not known",
+        "{\"$schema\": \"https://example.org/other\"} | is not supported",
         "{\"pattern\": \"(?=a)b\"} | look-around",
-        "{\"patternProperties\": {\"(\": {}}} | is refused",
+        "{\"patternProperties\": {\"(\": {}}} | is invalid",
         "{\"items\": {\"pattern\": \"((a{99}){99}){99}\"}} | too large",
-        "{\"$ref\": \"#/$defs/none\"} | leads to nothing",
-        "{\"$ref\": \"#\"} | without end",
-        "{\"allOf\": [{\"$ref\": \"#\"}]} | without end",
-        "{\"$defs\":{\"a\":{\"$ref\":\"#/$defs/b\"},\"b\":{\"allOf\":[true,{\"$ref\":\"#/$defs/a\"}]}}} | without end",
-        "{\"properties\":{\"a\":{\"not\":{\"if\":{\"$ref\":\"#/properties/a\"}}}}} | without end",
-        "{\"$ref\": \"http://127.0.0.1:1/x.json\"} | leads out",
-        "{\"$ref\": \"classpath:/application.properties\"} | leads out",
-        "{\"$ref\": \"file:///etc/passwd\"} | leads out",
-        "{\"allOf\": [{\"$ref\": \"other.json\"}]} | leads out"
+        "{\"$ref\": \"#/$defs/none\"} | has no target",
+        "{\"$ref\": \"#\"} | circular reference",
+        "{\"allOf\": [{\"$ref\": \"#\"}]} | circular reference",
+        "{\"$defs\":{\"a\":{\"$ref\":\"#/$defs/b\"},\"b\":{\"allOf\":[true,{\"$ref\":\"#/$defs/a\"}]}}} | circular reference",
+        "{\"properties\":{\"a\":{\"not\":{\"if\":{\"$ref\":\"#/properties/a\"}}}}} | circular reference",
+        "{\"$ref\": \"http://127.0.0.1:1/x.json\"} | points outside",
+        "{\"$ref\": \"classpath:/application.properties\"} | points outside",
+        "{\"$ref\": \"file:///etc/passwd\"} | points outside",
+        "{\"allOf\": [{\"$ref\": \"other.json\"}]} | points outside"
       })
   void malformedSchemasAreRefused(String schema, String why) {
     FormatException e =

@@ -83,6 +83,18 @@ public record Plan(long revision, List<Step> steps) {
     return new Plan(state.revision(), steps);
   }
 
+  /** Returns a warning for each plain item that becomes a secret. */
+  public List<String> warnings() {
+    return steps.stream()
+        .filter(
+            step -> step.isSecret() && step.before != null && !Content.of(step.before).isSealed())
+        .map(
+            step ->
+                "'%s' becomes a secret, but its earlier releases stay readable. Rotate its credentials."
+                    .formatted(step.name))
+        .toList();
+  }
+
   private static boolean isSame(Node node, Bundle.Item item) {
     return Content.of(node).equals(item.content())
         && ItemMetadata.of(node.attributes()).equals(item.metadata());

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What imports and copies share: a plan, what it would do, and doing it; a few at once. */
@@ -281,7 +282,8 @@ final class TransferRequests {
         planned.bundle.skipped().stream()
             .map(skipped -> new SkippedFile(skipped.file(), skipped.why()))
             .toList(),
-        planned.bundle.warnings());
+        Stream.concat(planned.bundle.warnings().stream(), planned.plan.warnings().stream())
+            .toList());
   }
 
   private static int count(Plan plan, Plan.Action action) {

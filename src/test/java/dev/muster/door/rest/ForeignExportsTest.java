@@ -170,8 +170,9 @@ class ForeignExportsTest {
         .statusCode(422)
         .body("code", equalTo("invalid-archive"))
         .body("problems.file", contains("a", "b", "c", "d", "e", "f"))
-        .body("problems[0].message", startsWith("contentType: the content type is a media type"))
-        .body("problems[2].message", startsWith("labels.zone: the value of a label is"));
+        .body(
+            "problems[0].message", startsWith("contentType: The content type must be a media type"))
+        .body("problems[2].message", startsWith("labels.zone: A label value must be"));
     given().get(Http.item(namespace, "good")).then().statusCode(404);
     take(namespace, "", Zips.of("muster.json", "{\"muster\":1,\"items\":[null]}"))
         .statusCode(422)

@@ -279,12 +279,14 @@ class SecretsTest {
 
   @Test
   void importsEncryptedNacosItemsAsSecrets() {
+    as(writer).body("old: 1").put(shop + "/configs/cipher-aes-db.yaml").then().statusCode(201);
     as(admin)
         .contentType("application/zip")
         .body(Zips.of("DEFAULT_GROUP/cipher-aes-db.yaml", CONTENT))
         .post(shop + "/import?diff=true")
         .then()
         .statusCode(200)
+        .body("warnings[0]", containsString("earlier releases"))
         .body("steps[0].secret", equalTo(true))
         .body("steps[0].unified", equalTo(null));
     as(reader).get(shop + "/configs/cipher-aes-db.yaml").then().statusCode(403);
