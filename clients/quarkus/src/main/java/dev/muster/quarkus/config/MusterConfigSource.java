@@ -146,7 +146,7 @@ final class MusterConfigSource extends ValuesConfigSource {
     SecretKeys.doUnlocked(
         () -> {
           Set<String> keys = new HashSet<>(current().values().keySet());
-          config.getPropertyNames().forEach(keys::add);
+          config.getLatestPropertyNames().forEach(keys::add);
           for (String key : keys) {
             try {
               resolved.put(key, config.getConfigValue(key).getValue());
