@@ -21,7 +21,7 @@ export function Holders({ sync, onRelease }: { sync: Sync; onRelease: ReleaseHan
               </Th>
               <Th>Note</Th>
               <Th width={15}>Since</Th>
-              <Th width={10} screenReaderText="Actions" />
+              <Th width={15} screenReaderText="Actions" />
             </Tr>
           </Thead>
           <Tbody>

@@ -37,7 +37,7 @@ export function Waiters({
               <Th width={15}>Blocked by</Th>
               <Th>Note</Th>
               <Th width={15}>Since</Th>
-              <Th width={10} screenReaderText="Actions" />
+              <Th width={15} screenReaderText="Actions" />
             </Tr>
           </Thead>
           <Tbody>

@@ -50,7 +50,8 @@ export function Zones({ zones }: { zones: UseQueryResult<readonly Zone[]> }) {
                       {whole(zone.serving)}
                       {zone.kept > 0 && (
                         <span className="muster-subtle">
-                          , {whole(zone.kept)} without heartbeats
+                          {" "}
+                          ({whole(zone.kept)} without heartbeats)
                         </span>
                       )}
                     </Td>
