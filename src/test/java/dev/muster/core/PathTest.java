@@ -42,9 +42,9 @@ class PathTest {
       delimiter = '|',
       quoteCharacter = '"',
       value = {
-        "\"\"         | starts with '/'",
-        "a          | starts with '/'",
-        "a/b        | starts with '/'",
+        "\"\"         | must start with '/'",
+        "a          | must start with '/'",
+        "a/b        | must start with '/'",
         "//         | empty",
         "/a/        | empty",
         "/a//b      | empty",

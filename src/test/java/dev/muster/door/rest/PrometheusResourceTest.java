@@ -190,7 +190,7 @@ class PrometheusResourceTest extends WaitingRequests {
   @CsvSource({
     "?service=cart, 400, invalid-parameter, requires 'namespace'",
     "?namespace=none-such, 404, unknown-namespace, does not exist",
-    "?namespace=a%20b, 400, invalid-name, name has 1 to 128",
+    "?namespace=a%20b, 400, invalid-name, must be 1 to 128",
     "?zone=a, 400, unknown-parameter, Supported parameters:",
     "?tag=, 400, invalid-parameter, must be a comma-separated list"
   })
