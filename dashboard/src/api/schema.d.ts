@@ -11,7 +11,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Tells whether somebody may do something, and why */
+        /** Checks a permission and explains the decision */
         get: operations["canI"];
         put?: never;
         post?: never;
@@ -28,7 +28,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Tells who asks, and whom this node lets in */
+        /** Returns the caller's identity and this node's authentication mode */
         get: operations["whoAmI"];
         put?: never;
         post?: never;
@@ -46,7 +46,7 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Changes one's own password, and signs one out everywhere else */
+        /** Changes the caller's password and ends their other sessions */
         put: operations["changePassword"];
         post?: never;
         delete?: never;
@@ -79,12 +79,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows a role */
+        /** Returns a role */
         get: operations["getRole"];
-        /** Creates a role, or says anew what it gives */
+        /** Creates or replaces a role */
         put: operations["putRole"];
         post?: never;
-        /** Deletes a role that no token and no user has */
+        /** Deletes a role that is not assigned to any token or user */
         delete: operations["deleteRole"];
         options?: never;
         head?: never;
@@ -100,7 +100,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Signs a browser in, by a token or as a user, with a cookie that no page can read */
+        /** Signs a browser in with a token or password and sets an HttpOnly cookie */
         post: operations["signIn"];
         /** Signs a browser out */
         delete: operations["signOut"];
@@ -116,7 +116,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Sends a browser to the provider of single sign-on, which sends it back here */
+        /** Starts or completes single sign-on */
         get: operations["signOn"];
         put?: never;
         post?: never;
@@ -133,10 +133,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists tokens, by name; not what proves them */
+        /** Lists tokens by name, without their secrets */
         get: operations["listTokens"];
         put?: never;
-        /** Creates a token, and tells it once */
+        /** Creates a token. Its secret is returned only once */
         post: operations["createToken"];
         delete?: never;
         options?: never;
@@ -154,7 +154,7 @@ export interface paths {
         get?: never;
         put?: never;
         post?: never;
-        /** Deletes a token: nobody gets in by it any more */
+        /** Revokes and deletes a token */
         delete: operations["deleteToken"];
         options?: never;
         head?: never;
@@ -168,7 +168,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists users, by name */
+        /** Lists users, sorted by name */
         get: operations["listUsers"];
         put?: never;
         post?: never;
@@ -185,12 +185,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows a user */
+        /** Returns a user */
         get: operations["getUser"];
-        /** Creates a user, or says anew what they may do; tells a password that was drawn */
+        /** Creates or updates a user. Returns the password if one was generated */
         put: operations["putUser"];
         post?: never;
-        /** Deletes a user, who is signed out everywhere */
+        /** Deletes a user and ends their sessions */
         delete: operations["deleteUser"];
         options?: never;
         head?: never;
@@ -205,8 +205,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Lists who did what, from where, and what came of it; the newest first
-         * @description Each node looks through up to 32 MiB of its records for a page: follow `next`, also of a page that is empty.
+         * Lists audit records, newest first
+         * @description Each node scans up to 32 MiB of records per page. Follow `next` even if a page is empty.
          */
         get: operations["listAudit"];
         put?: never;
@@ -225,8 +225,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Lists what was done by force and who was given access, the newest first
-         * @description All nodes have these acts, each in the revision that it made.
+         * Lists forced operations and access changes, newest first
+         * @description These audit events are replicated to all nodes, in the same revision as the change they record.
          */
         get: operations["listActs"];
         put?: never;
@@ -245,8 +245,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Tells whether records were changed, removed or put in another order
-         * @description Each node reads all that it has, which takes some seconds if that is much, and compares it with what the cluster remembers.
+         * Verifies that no audit records were modified, removed or reordered
+         * @description Each node reads its whole audit log and compares it with the cluster's checkpoint. This can take several seconds.
          */
         get: operations["checkAudit"];
         put?: never;
@@ -265,8 +265,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Exports records as lines of JSON, node by node, the oldest first
-         * @description The very lines that the nodes keep: each has the SHA-256 of the one before it. For a node that does not answer there is a line with its name and `silent`.
+         * Exports audit records as JSON Lines, grouped by node, oldest first
+         * @description Lines are returned exactly as stored, each with the SHA-256 hash of the previous line. A node that does not respond is reported in a line with its name and `silent`.
          */
         get: operations["exportAudit"];
         put?: never;
@@ -286,7 +286,7 @@ export interface paths {
         };
         /**
          * Lists the change requests of all namespaces, oldest first in each; long-polls
-         * @description A page ends after looking at 10,000: follow `next`, also of a page that is empty.
+         * @description Each page scans at most 10,000 entries. Follow `next` even if a page is empty.
          */
         get: operations["listAllChangeRequests"];
         put?: never;
@@ -305,8 +305,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Lists the changes of all items, newest first; long-polls
-         * @description A page with `author` or `search` ends after looking at 10,000 changes: follow `next`, also of a page that is empty.
+         * Lists changes to all items, newest first (supports long polling)
+         * @description With `author` or `search`, each page scans at most 10,000 changes. Follow `next` even if a page is empty.
          */
         get: operations["listChanges"];
         put?: never;
@@ -325,8 +325,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Lists the clients that follow configuration or services; furthest behind first
-         * @description On all nodes, with some of what each follows. What a client is behind with comes first.
+         * Lists clients that watch configuration or services, most out of date first
+         * @description Covers all nodes. Each client has a sample of its subscriptions, with outdated ones first.
          */
         get: operations["listClients"];
         put?: never;
@@ -344,7 +344,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows leader, members, positions and sizes */
+        /** Returns the cluster's leader, members, log positions and sizes */
         get: operations["clusterStatus"];
         put?: never;
         post?: never;
@@ -361,7 +361,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Digest of this node's state: nodes that agree on 'applied' agree on all of it */
+        /** Returns a digest of this node's state, for comparing nodes at the same `applied` position */
         get: operations["clusterDigest"];
         put?: never;
         post?: never;
@@ -396,8 +396,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Asks all nodes how they do, and tells which did not answer
-         * @description A node that does not answer within 2 s, or 30 s with `digest`, is silent.
+         * Returns the status of every node
+         * @description A node that does not respond within 2 s (30 s with `digest`) is reported as silent.
          */
         get: operations["clusterNodes"];
         put?: never;
@@ -415,9 +415,9 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows what is set for the whole cluster */
+        /** Returns the cluster settings */
         get: operations["clusterSettings"];
-        /** Sets how much the tree may weigh, and how many requests each node takes */
+        /** Sets the storage quota and the per-node rate limits */
         put: operations["setClusterSettings"];
         post?: never;
         delete?: never;
@@ -524,7 +524,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists the barriers that are raised; long poll */
+        /** Lists raised barriers (supports long polling) */
         get: operations["listBarriers"];
         put?: never;
         post?: never;
@@ -542,14 +542,14 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Shows whether a barrier is raised; waits until it is lifted if asked to
-         * @description With `Prefer: wait=30` alone it waits until the barrier is lifted, at most so long; `raised` tells whether it still is. With `If-None-Match`, too, it is a long poll: for one that is raised as for one that is lifted.
+         * Returns whether a barrier is raised, optionally waiting until it is lifted
+         * @description With only `Prefer: wait=30`, the request waits until the barrier is lifted or the time runs out; check `raised` in the response. With `If-None-Match` as well, it is a long poll for any change.
          */
         get: operations["getBarrier"];
-        /** Raises a barrier; one that is raised stays so */
+        /** Raises a barrier (idempotent) */
         put: operations["raiseBarrier"];
         post?: never;
-        /** Lifts a barrier: all who wait pass; one that is not raised stays so */
+        /** Lifts a barrier and releases all waiters (idempotent) */
         delete: operations["liftBarrier"];
         options?: never;
         head?: never;
@@ -565,13 +565,13 @@ export interface paths {
         };
         /**
          * Lists change requests, newest first; long-polls
-         * @description `next` is the `before` of the next page.
+         * @description Pass `next` as `before` to get the next page.
          */
         get: operations["listChangeRequests"];
         put?: never;
         /**
-         * Asks for changes of several items, which others approve before they are published
-         * @description All is checked as if it were published now. Needs `publish` on each item.
+         * Creates a change request for one or more items
+         * @description Validates the contents as publishing would. Requires `publish` permission on each item. A `property` edit also requires `read`, and `reveal` if the item is secret.
          */
         post: operations["createChangeRequest"];
         delete?: never;
@@ -588,21 +588,21 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Shows a change request: what it would change, and whether it could be published
-         * @description Needs `read` on each item.
+         * Returns a change request with its diffs, comments and status
+         * @description Requires `read` permission on each item. Never returns secret content.
          */
         get: operations["getChangeRequest"];
         /**
-         * Gives a change request other contents: a new version, which nobody has approved
-         * @description Needs `publish` on each item, of before and now.
+         * Replaces the changes of a change request and resets its approvals
+         * @description Requires `publish` permission on each old and new item.
          */
         put: operations["replaceChangeRequest"];
         /**
-         * Approves a change request, rebases it, or publishes it now or at a time
-         * @description `approve` needs the verb `approve` on each item, and the `version` that was looked at. `rebase` and `publish` need `publish` on each. With `force=true`, `publish` does so in a frozen namespace.
+         * Reviews, rebases, publishes or schedules a change request
+         * @description `approve`, `unapprove` and `reject` require `approve` permission on each item; `rebase` and `publish` require `publish`; `comment` requires either. `reject` and `comment` need a `message`. `publish` with `force=true` overrides a freeze and requires `admin` on the namespace.
          */
         post: operations["advanceChangeRequest"];
-        /** Ends a change request unpublished */
+        /** Withdraws a change request */
         delete: operations["withdrawChangeRequest"];
         options?: never;
         head?: never;
@@ -686,7 +686,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists the counters that are set; long poll */
+        /** Lists counters (supports long polling) */
         get: operations["listCounters"];
         put?: never;
         post?: never;
@@ -703,13 +703,13 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows a counter; one that nobody has set is 0; long poll */
+        /** Returns a counter's value, or 0 if it is not set (supports long polling) */
         get: operations["getCounter"];
-        /** Sets a counter; with If-Match or If-None-Match, compares and sets */
+        /** Sets a counter. Use If-Match or If-None-Match for compare-and-set */
         put: operations["putCounter"];
-        /** Adds to a counter; tells what it was before, too */
+        /** Adds to a counter atomically */
         post: operations["addToCounter"];
-        /** Deletes a counter: it is 0 then */
+        /** Deletes a counter, which resets it to 0 */
         delete: operations["deleteCounter"];
         options?: never;
         head?: never;
@@ -747,7 +747,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists the double barriers that somebody is in; long poll */
+        /** Lists double barriers that have members (supports long polling) */
         get: operations["listDoubleBarriers"];
         put?: never;
         post?: never;
@@ -764,7 +764,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows who has entered a double barrier, and whether it is open; long poll */
+        /** Returns a double barrier's members and whether it is open (supports long polling) */
         get: operations["getDoubleBarrier"];
         put?: never;
         post?: never;
@@ -783,14 +783,14 @@ export interface paths {
         };
         get?: never;
         /**
-         * Enters; waits until as many have entered if asked to
-         * @description Asking again changes nothing, and goes on waiting. Whoever comes while a round is open waits for the next one.
+         * Enters a double barrier, optionally waiting for the other members
+         * @description The request is idempotent; repeat it to keep waiting. A session that arrives during an open round waits for the next round.
          */
         put: operations["enterDoubleBarrier"];
         post?: never;
         /**
-         * Leaves; waits until all of the round have left if asked to
-         * @description Asking again changes nothing, and goes on waiting.
+         * Leaves a double barrier, optionally waiting for the other members to leave
+         * @description The request is idempotent; repeat it to keep waiting.
          */
         delete: operations["leaveDoubleBarrier"];
         options?: never;
@@ -826,7 +826,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists the elections that are in use or set; long poll */
+        /** Lists elections that are in use or configured (supports long polling) */
         get: operations["listElections"];
         put?: never;
         post?: never;
@@ -843,12 +843,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows who leads, in which term, what it proclaims, and who else stands; long poll, or SSE */
+        /** Returns an election's leader, term, proclamation and candidates (supports long polling and SSE) */
         get: operations["getElection"];
-        /** Sets an election's delay after its leader's death */
+        /** Sets the delay before a new leader is elected after the leader's session expires */
         put: operations["putElection"];
         post?: never;
-        /** Forgets an election that nobody uses, and what was set of it */
+        /** Deletes an unused election and its settings */
         delete: operations["deleteElection"];
         options?: never;
         head?: never;
@@ -862,15 +862,15 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows whether a session leads, or how many are before it */
+        /** Returns whether a session is the leader, or its position in the queue */
         get: operations["getCandidate"];
         /**
-         * Has a session stand for an election; waits until it leads
-         * @description As locks are acquired: a candidate that shall stand for longer than the request says `stay=true`. The body is what it proclaims once it leads; another one replaces it until then.
+         * Enters a session as a candidate, optionally waiting until it is elected
+         * @description Works like acquiring a lock. Use `stay=true` to remain a candidate after the request ends. The body is the value to proclaim once elected; until then, a new request replaces it.
          */
         put: operations["campaign"];
         post?: never;
-        /** Has a session lead, or stand, no longer; by force, for operators */
+        /** Resigns leadership or withdraws a candidate. Operators can force this */
         delete: operations["resign"];
         options?: never;
         head?: never;
@@ -885,7 +885,7 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Has the leader tell something else of itself */
+        /** Updates the leader's proclamation */
         put: operations["proclaim"];
         post?: never;
         delete?: never;
@@ -921,7 +921,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists the groups that have members; long poll */
+        /** Lists groups that have members (supports long polling) */
         get: operations["listGroups"];
         put?: never;
         post?: never;
@@ -939,8 +939,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Shows the members of a group, with what each says of itself; long poll, or SSE
-         * @description A page ends early rather than hold more than 4 MiB of what they say: follow `next`.
+         * Lists a group's members and their data (supports long polling and SSE)
+         * @description A page contains at most 4 MiB of member data. Follow `next` for the rest.
          */
         get: operations["getGroup"];
         put?: never;
@@ -958,12 +958,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows a member of a group; long poll */
+        /** Returns a group member (supports long polling) */
         get: operations["getMember"];
-        /** Joins a group, as long as the session lives; or says something else of a member */
+        /** Joins a group for the lifetime of a session, or updates a member's data */
         put: operations["joinGroup"];
         post?: never;
-        /** Leaves a group; needs the secret of the session that joined */
+        /** Leaves a group. Requires the secret of the session that joined */
         delete: operations["leaveGroup"];
         options?: never;
         head?: never;
@@ -978,8 +978,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Lists what happened last to each item; with deleted=true, what can be restored
-         * @description Long-polls. A page may have few items, or none, and yet a `next`.
+         * Lists the latest change to each item, or restorable items with deleted=true
+         * @description Supports long polling. Follow `next` even if a page is short or empty.
          */
         get: operations["listHistories"];
         put?: never;
@@ -998,14 +998,14 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Lists an item's releases, newest first; long-polls
-         * @description `next` is the `before` of the next page.
+         * Lists an item's releases, newest first (supports long polling)
+         * @description Pass `next` as `before` to get the next page.
          */
         get: operations["listReleases"];
         put?: never;
         /**
-         * Publishes an old release again, as a release of its own
-         * @description Takes `If-Match` and `If-None-Match` like a PUT; restores deleted items.
+         * Rolls back by publishing an earlier release as a new release
+         * @description Accepts `If-Match` and `If-None-Match` like a PUT. Also restores deleted items.
          */
         post: operations["rollBackConfig"];
         delete?: never;
@@ -1079,8 +1079,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Lists the items that somebody follows, with how many do, on all nodes
-         * @description Whoever follows a listing is counted at its prefix (`prefix` is true there), not at each item.
+         * Lists watched items with their listener counts across all nodes
+         * @description A client that watches a listing is counted once under its prefix (`prefix` is true), not under each item.
          */
         get: operations["listListened"];
         put?: never;
@@ -1099,8 +1099,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Lists who follows an item, on all nodes, with what each has; furthest behind first
-         * @description Whoever polls it, alone or among others, or streams it, or follows a listing that it is in. Also of an item that does not exist: clients may wait for it.
+         * Lists an item's listeners on all nodes with their revisions, most out of date first
+         * @description Includes clients that poll the item (alone or in a batch), stream it, or watch a listing that contains it. An item that does not exist yet can have listeners.
          */
         get: operations["listListeners"];
         put?: never;
@@ -1118,7 +1118,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists the locks that are in use or set; long poll */
+        /** Lists locks that are in use or configured (supports long polling) */
         get: operations["listLocks"];
         put?: never;
         post?: never;
@@ -1135,12 +1135,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows who holds a lock, since when and with which token, and who waits for what; long poll, or SSE */
+        /** Returns a lock's holders, fencing tokens and waiters (supports long polling and SSE) */
         get: operations["getLock"];
-        /** Sets a lock's delay after its holder's death */
+        /** Sets the lock delay that applies after a holder's session expires */
         put: operations["putLock"];
         post?: never;
-        /** Forgets a lock that nobody uses, and what was set of it */
+        /** Deletes an unused lock and its settings */
         delete: operations["deleteLock"];
         options?: never;
         head?: never;
@@ -1154,17 +1154,17 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows whether a session holds, or waits for, locks */
+        /** Returns whether a session holds or is waiting for locks */
         get: operations["getLockClaim"];
         /**
-         * Acquires a lock for a session, or several, all or none; waits for it
-         * @description Several names have commas between them: `orders,stock`. At once, or within `Prefer: wait=30`; asking again changes nothing. What is not acquired by then is refused, and the session has left the queue; with `stay=true` it keeps its place, until it asks again, releases, or ends.
+         * Acquires one or more locks atomically for a session, optionally waiting
+         * @description Separate lock names with commas: `orders,stock`. The request is idempotent, and returns immediately unless it has `Prefer: wait=30`. If the locks are not acquired in time, the request fails and the session leaves the queue. With `stay=true` the session keeps its place until it repeats the request, releases the locks or ends.
          */
         put: operations["acquireLock"];
         post?: never;
         /**
-         * Releases what a session holds, or has it wait no longer; by force, for operators
-         * @description With `force=true` without the session's secret: who and why, `author` and `message`, is kept in the audit records.
+         * Releases a session's locks or cancels its wait. Operators can force this
+         * @description `force=true` does not require the session secret, and records `author` and `message` in the audit log.
          */
         delete: operations["releaseLock"];
         options?: never;
@@ -1179,11 +1179,11 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows an item's metadata; long-polls */
+        /** Returns an item's metadata (supports long polling) */
         get: operations["getMetadata"];
         /**
          * Replaces an item's owner, description and labels
-         * @description Makes a release `described` with the same content.
+         * @description Creates a `described` release with unchanged content.
          */
         put: operations["putMetadata"];
         post?: never;
@@ -1228,7 +1228,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists the queues that have items; long poll */
+        /** Lists non-empty queues (supports long polling) */
         get: operations["listQueues"];
         put?: never;
         post?: never;
@@ -1245,7 +1245,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows the items of a queue, the oldest first, and who holds them; long poll */
+        /** Lists a queue's items and their holders, oldest first (supports long polling) */
         get: operations["getQueue"];
         put?: never;
         post?: never;
@@ -1264,12 +1264,12 @@ export interface paths {
         };
         get?: never;
         /**
-         * Gives a session the oldest item that nobody holds; waits for one if asked to
-         * @description Asked again before the item is acknowledged, it gives the same item with the same token: a lost answer loses nothing. With `Prefer: wait=30` it waits for an item; those who wait are served in no particular order. If there is none: 404 `queue-empty`.
+         * Claims the oldest unclaimed item for a session, optionally waiting for one
+         * @description Until the item is acknowledged, repeating the request returns the same item and token, so it is safe to retry. With `Prefer: wait=30` the request waits for an item; waiters are served in no particular order. Returns 404 `queue-empty` if no item is available.
          */
         put: operations["takeItem"];
         post?: never;
-        /** Removes the item that a session holds, or puts it back */
+        /** Acknowledges or requeues the item that a session holds */
         delete: operations["acknowledgeItem"];
         options?: never;
         head?: never;
@@ -1285,7 +1285,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Adds an item to a queue, behind all others */
+        /** Appends an item to a queue */
         post: operations["addItem"];
         delete?: never;
         options?: never;
@@ -1409,7 +1409,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists the semaphores that are in use or set; long poll */
+        /** Lists semaphores that are in use or configured (supports long polling) */
         get: operations["listSemaphores"];
         put?: never;
         post?: never;
@@ -1426,12 +1426,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows who holds permits of a semaphore and who waits for some; long poll, or SSE */
+        /** Returns a semaphore's holders and waiters (supports long polling and SSE) */
         get: operations["getSemaphore"];
-        /** Sets how many permits a semaphore has */
+        /** Sets a semaphore's number of permits */
         put: operations["putSemaphore"];
         post?: never;
-        /** Forgets a semaphore that nobody uses, and what was set of it */
+        /** Deletes an unused semaphore and its settings */
         delete: operations["deleteSemaphore"];
         options?: never;
         head?: never;
@@ -1445,15 +1445,15 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows whether a session holds, or waits for, permits */
+        /** Returns whether a session holds or is waiting for permits */
         get: operations["getPermits"];
         /**
-         * Acquires permits of a semaphore for a session; waits for them
-         * @description As locks are acquired; one permit unless the body says how many.
+         * Acquires semaphore permits for a session, optionally waiting
+         * @description Works like acquiring a lock. The body sets the number of permits (default 1).
          */
         put: operations["acquirePermits"];
         post?: never;
-        /** Releases the permits of a session, or has it wait no longer; by force, for operators */
+        /** Releases a session's permits or cancels its wait. Operators can force this */
         delete: operations["releasePermits"];
         options?: never;
         head?: never;
@@ -1585,7 +1585,7 @@ export interface paths {
         get?: never;
         put?: never;
         post?: never;
-        /** Ends the protection of a service: who is silent is gone after its grace */
+        /** Ends a service's mass-failure protection, so unresponsive instances are removed after their grace period */
         delete: operations["endProtection"];
         options?: never;
         head?: never;
@@ -1599,7 +1599,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists who follows a service, on all nodes, with what each has; the oldest first */
+        /** Lists a service's subscribers on all nodes with their revisions, oldest first */
         get: operations["listSubscribers"];
         put?: never;
         post?: never;
@@ -1617,7 +1617,7 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Says which revision a client has taken over in all its views of a service */
+        /** Confirms the revision that a client has applied to all its views of a service */
         put: operations["confirmSubscription"];
         post?: never;
         delete?: never;
@@ -1650,7 +1650,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Says that the API answers */
+        /** Checks that the API is reachable */
         get: operations["ping"];
         put?: never;
         post?: never;
@@ -1670,8 +1670,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Tells which of many items are something else than what the client has; waits
-         * @description With `Prefer: wait=30`, as soon as one is; with an empty `changed` when the time is up. An item that does not exist has the revision 0, also in a namespace that does not. Send back `revision` of the last answer, and no node shows an older state. `more`: not all were told; poll again at once with what was.
+         * Polls multiple items for changes
+         * @description With `Prefer: wait=30`, returns as soon as an item changes, or with an empty `changed` on timeout. A missing item has revision 0, even if its namespace is missing too. Send the `revision` of the previous response so that no node returns older state. If `more` is true, the response is partial: poll again immediately with the updated revisions.
          */
         post: operations["pollConfigs"];
         delete?: never;
@@ -1687,7 +1687,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists instances as Prometheus' http_sd wants its targets; long-polls */
+        /** Lists instances as Prometheus http_sd targets (supports long polling) */
         get: operations["prometheusTargets"];
         put?: never;
         post?: never;
@@ -1705,8 +1705,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Lists the rollouts of all namespaces; long-polls
-         * @description A page ends after looking at 10,000: follow `next`, also of a page that is empty.
+         * Lists the rollouts of all namespaces (supports long polling)
+         * @description Each page scans at most 10,000 entries. Follow `next` even if a page is empty.
          */
         get: operations["listAllRollouts"];
         put?: never;
@@ -1725,8 +1725,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Lists the services of all namespaces; long-polls
-         * @description With `failing` or `search`, a page ends after looking at 10,000 services: follow `next`, also of a page that is empty.
+         * Lists the services of all namespaces (supports long polling)
+         * @description With `failing` or `search`, a page ends after scanning 10,000 services. Follow `next` even if the page is empty.
          */
         get: operations["listAllServices"];
         put?: never;
@@ -1744,10 +1744,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists the sessions, by id */
+        /** Lists sessions, sorted by id */
         get: operations["listSessions"];
         put?: never;
-        /** Opens a session; its secret is shown once */
+        /** Opens a session. Its secret is returned only once */
         post: operations["openSession"];
         delete?: never;
         options?: never;
@@ -1762,12 +1762,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows a session and the nodes it owns */
+        /** Returns a session and the nodes it owns */
         get: operations["getSession"];
-        /** Keeps a session alive for another ttl */
+        /** Renews a session's TTL */
         put: operations["keepSession"];
         post?: never;
-        /** Ends a session and deletes what it owns */
+        /** Ends a session and deletes its ephemeral nodes */
         delete: operations["closeSession"];
         options?: never;
         head?: never;
@@ -1781,7 +1781,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Keeps a session alive for as long as the stream is open; SSE */
+        /** Keeps a session alive while the SSE stream is open */
         get: operations["streamSession"];
         put?: never;
         post?: never;
@@ -1798,12 +1798,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Reads a node's data, its stat or its children; long poll, or SSE */
+        /** Reads a node's data, stat or children (supports long polling and SSE) */
         get: operations["readNode"];
-        /** Creates a node or sets its data; what is so already stays as it is */
+        /** Creates a node or sets its data. Writing identical data changes nothing */
         put: operations["writeNode"];
         post?: never;
-        /** Deletes a node, or with ?recursive all below */
+        /** Deletes a node, or its whole subtree with ?recursive */
         delete: operations["deleteNode"];
         options?: never;
         /** Returns the headers of the GET response without the body */
@@ -1818,7 +1818,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists the zones that instances say they are in */
+        /** Lists the zones of registered instances */
         get: operations["listZones"];
         put?: never;
         post?: never;
@@ -1838,7 +1838,7 @@ export interface paths {
         get?: never;
         put?: never;
         post?: never;
-        /** Ends the protection of a zone: who is silent is gone after its grace */
+        /** Ends a zone's mass-failure protection, so unresponsive instances are removed after their grace period */
         delete: operations["endProtectionOfZone"];
         options?: never;
         head?: never;
@@ -3280,6 +3280,13 @@ export interface components {
             };
             targets: string[];
         };
+        PropertyChange: {
+            delete?: boolean;
+            key: string;
+            /** Format: int32 */
+            line?: number;
+            value?: string;
+        };
         PropertyLine: {
             item: string;
             key: string;
@@ -3430,6 +3437,14 @@ export interface components {
             revision: number;
             revisions: components["schemas"]["RevisionReported"][];
         };
+        RequestComment: {
+            action: string;
+            at: string;
+            by: string;
+            message: string;
+            /** Format: int64 */
+            version: number;
+        };
         RequestedItem: {
             /** Format: int64 */
             base: number;
@@ -3480,6 +3495,7 @@ export interface components {
         RequestShown: {
             blocked?: string;
             changes: components["schemas"]["RequestedItem"][];
+            comments: components["schemas"]["RequestComment"][];
             namespace: string;
             request: components["schemas"]["RequestLine"];
             why?: string;
@@ -3983,6 +3999,7 @@ export interface components {
                 [key: string]: string;
             };
             owner?: string;
+            property?: components["schemas"]["PropertyChange"];
             rollout?: components["schemas"]["PlannedRollout"];
             secret?: boolean;
         };
@@ -4221,7 +4238,7 @@ export interface components {
         minRevision: number;
         /** @description `mirror` deletes items missing from the source; `merge` (default) keeps them */
         mode: "merge" | "mirror";
-        /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+        /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
         namespace: string;
         /** @description The effect of closing the stream: `expire` (default) starts the session's TTL; `end` ends the session immediately */
         onClose: "expire" | "end";
@@ -4278,11 +4295,11 @@ export interface operations {
             query: {
                 /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
-                /** @description An address, such as `/namespaces/shop/configs/web` */
+                /** @description A resource address, for example `/namespaces/shop/configs/web` */
                 on: string;
-                /** @description The name of a token; without it and `user`, it is about whoever asks */
+                /** @description The name of the token to check. Without `token` or `user`, the caller is checked */
                 token?: string;
-                /** @description The name of a user */
+                /** @description The name of the user to check */
                 user?: string;
                 /** @description read, write, publish, register, lock or admin */
                 verb: string;
@@ -4325,7 +4342,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Who asks */
+            /** @description The caller's identity */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4357,7 +4374,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It is changed, and the browser signed in anew */
+            /** @description The password was changed and the browser has a new session */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4401,7 +4418,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description All of them, the built-in ones first */
+            /** @description All roles, built-in roles first */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4477,7 +4494,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It existed */
+            /** @description The role was updated */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4488,7 +4505,7 @@ export interface operations {
                     "application/json": components["schemas"]["KnownRole"];
                 };
             };
-            /** @description It was created */
+            /** @description The role was created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4629,14 +4646,14 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description To the provider */
+            /** @description Redirects to the identity provider */
             302: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content?: never;
             };
-            /** @description The browser is signed on: to the dashboard */
+            /** @description Sign-on succeeded. Redirects to the dashboard */
             303: {
                 headers: {
                     [name: string]: unknown;
@@ -4670,7 +4687,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page */
+            /** @description A page of tokens */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4702,7 +4719,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It was created */
+            /** @description The token was created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4782,7 +4799,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page */
+            /** @description A page of users */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4858,7 +4875,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description They existed */
+            /** @description The user was updated */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4869,7 +4886,7 @@ export interface operations {
                     "application/json": components["schemas"]["WrittenUser"];
                 };
             };
-            /** @description They were created */
+            /** @description The user was created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4935,26 +4952,26 @@ export interface operations {
     listAudit: {
         parameters: {
             query?: {
-                /** @description Such as `config.put`, or `config` for all that is done to items */
+                /** @description An action such as `config.put`, or a category such as `config` */
                 action?: string;
-                /** @description For whom, as the sender said */
+                /** @description The author given by the caller */
                 author?: string;
                 /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description An address */
+                /** @description The caller's address */
                 from?: string;
-                /** @description Which of them: a token and a user may have the same name */
+                /** @description The kind of identity. A token and a user can have the same name */
                 kind?: "token" | "user" | "certificate" | "single-sign-on";
                 /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
                 outcome?: "done" | "refused" | "failed" | "unknown";
-                /** @description A time, such as `2027-01-31T08:00:00Z` */
+                /** @description The start of the time range, for example `2027-01-31T08:00:00Z` */
                 since?: string;
-                /** @description Such as `namespaces/shop`, with all below it */
+                /** @description A resource such as `namespaces/shop`, including everything under it */
                 subject?: string;
-                /** @description A time */
+                /** @description The end of the time range */
                 until?: string;
-                /** @description The name of a token, user, certificate or sign-on */
+                /** @description The name of a token, user, certificate or single sign-on identity */
                 who?: string;
             };
             header?: never;
@@ -5001,7 +5018,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page */
+            /** @description A page of audit events */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5029,7 +5046,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description What the nodes found */
+            /** @description The result for each node */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5051,25 +5068,25 @@ export interface operations {
     exportAudit: {
         parameters: {
             query?: {
-                /** @description As in `GET /audit` */
+                /** @description See `GET /audit` */
                 action?: string;
-                /** @description As in `GET /audit` */
+                /** @description See `GET /audit` */
                 author?: string;
-                /** @description As in `GET /audit` */
+                /** @description See `GET /audit` */
                 from?: string;
-                /** @description As in `GET /audit` */
+                /** @description See `GET /audit` */
                 kind?: string;
-                /** @description Only what this node has */
+                /** @description Exports only this node's records */
                 node?: string;
-                /** @description As in `GET /audit` */
+                /** @description See `GET /audit` */
                 outcome?: string;
-                /** @description As in `GET /audit` */
+                /** @description See `GET /audit` */
                 since?: string;
-                /** @description As in `GET /audit` */
+                /** @description See `GET /audit` */
                 subject?: string;
-                /** @description As in `GET /audit` */
+                /** @description See `GET /audit` */
                 until?: string;
-                /** @description As in `GET /audit` */
+                /** @description See `GET /audit` */
                 who?: string;
             };
             header?: never;
@@ -5078,7 +5095,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The lines */
+            /** @description The audit records, one per line */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5106,9 +5123,9 @@ export interface operations {
                 cursor?: components["parameters"]["cursor"];
                 /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
-                /** @description Only those that could not be published at their time, and wait for a decision */
+                /** @description Only requests whose scheduled publication failed */
                 missed?: boolean;
-                /** @description Only those that are neither published nor withdrawn */
+                /** @description Only open and scheduled requests */
                 open?: boolean;
             };
             header?: {
@@ -5124,7 +5141,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page */
+            /** @description A page of change requests */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5147,7 +5164,7 @@ export interface operations {
     listChanges: {
         parameters: {
             query?: {
-                /** @description Only changes by exactly this author */
+                /** @description Filters by author (exact match) */
                 author?: string;
                 /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
@@ -5155,11 +5172,11 @@ export interface operations {
                 cursor?: components["parameters"]["cursor"];
                 /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
-                /** @description Only changes in this one */
+                /** @description Filters by namespace */
                 namespace?: string;
                 /** @description Includes only items whose names start with this prefix */
                 prefix?: components["parameters"]["prefix"];
-                /** @description Only changes with this in the item's name or in the message, whatever its case */
+                /** @description Searches item names and messages (case-insensitive) */
                 search?: string;
             };
             header?: {
@@ -5175,7 +5192,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page */
+            /** @description A page of changes */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5199,11 +5216,11 @@ export interface operations {
     listClients: {
         parameters: {
             query?: {
-                /** @description Only those that have something older than what is there */
+                /** @description Includes only clients that are out of date */
                 behind?: boolean;
                 /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
-                /** @description Only those with this in name, address or agent, whatever its case */
+                /** @description Searches client names, addresses and user agents (case-insensitive) */
                 search?: string;
             };
             header?: never;
@@ -5212,7 +5229,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Those who are furthest behind, and how many there are */
+            /** @description The most outdated clients and the total count */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5330,7 +5347,7 @@ export interface operations {
     clusterNodes: {
         parameters: {
             query?: {
-                /** @description With a digest of each node's state: those of the same `applied` position must be the same. Each node reads all of its state for it */
+                /** @description Includes a digest of each node's state, which requires reading all of it. Nodes at the same `applied` position must have the same digest */
                 digest?: boolean;
             };
             header?: never;
@@ -5339,7 +5356,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Those that answered, by name, and the names of the others */
+            /** @description The status of each responding node, sorted by name, and the names of the others */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5623,7 +5640,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -5661,7 +5678,7 @@ export interface operations {
                 "If-None-Match"?: components["parameters"]["ifAbsent"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -5726,7 +5743,7 @@ export interface operations {
                 "If-Match"?: components["parameters"]["ifMatch"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -5770,7 +5787,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -5817,14 +5834,14 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page, in the order of names */
+            /** @description A page of results, sorted by name */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5861,14 +5878,14 @@ export interface operations {
             };
             path: {
                 barrier: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description As it is; one that nobody has raised is not raised */
+            /** @description The barrier's state. An unknown barrier is reported as not raised */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5898,14 +5915,14 @@ export interface operations {
             };
             path: {
                 barrier: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description It was raised before */
+            /** @description The barrier was already raised */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5916,7 +5933,7 @@ export interface operations {
                     "application/json": components["schemas"]["BarrierShown"];
                 };
             };
-            /** @description It is raised now */
+            /** @description The barrier was raised */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5948,14 +5965,14 @@ export interface operations {
             };
             path: {
                 barrier: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description It is not raised any more */
+            /** @description The barrier is lifted */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5986,7 +6003,7 @@ export interface operations {
                 consistency?: components["parameters"]["consistency"];
                 /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
-                /** @description Only those that are neither published nor withdrawn */
+                /** @description Only open and scheduled requests */
                 open?: boolean;
             };
             header?: {
@@ -5998,14 +6015,14 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page */
+            /** @description A page of change requests */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6036,7 +6053,7 @@ export interface operations {
             };
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6047,7 +6064,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It is there */
+            /** @description The change request was created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6090,7 +6107,7 @@ export interface operations {
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 number: string;
             };
@@ -6125,12 +6142,12 @@ export interface operations {
                 author?: components["parameters"]["author"];
                 /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
-                /** @description That the request must have */
+                /** @description The expected version of the request */
                 version?: number;
             };
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 number: string;
             };
@@ -6142,7 +6159,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It has another version */
+            /** @description The new version was stored */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6177,8 +6194,8 @@ export interface operations {
     advanceChangeRequest: {
         parameters: {
             query: {
-                action: "approve" | "rebase" | "publish";
-                /** @description When to publish it, as in `2027-01-31T06:00:00Z`; at once if absent */
+                action: "approve" | "unapprove" | "reject" | "comment" | "rebase" | "publish";
+                /** @description Schedules the publication, for example `2027-01-31T06:00:00Z` */
                 at?: string;
                 /** @description The author of the change, recorded in the history */
                 author?: components["parameters"]["author"];
@@ -6186,12 +6203,12 @@ export interface operations {
                 force?: components["parameters"]["force"];
                 /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
-                /** @description That the request must have. Who approves it has to say it */
+                /** @description The expected version of the request. Required for `approve` and `reject` */
                 version?: number;
             };
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 number: string;
             };
@@ -6199,7 +6216,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description It is done, or will be at that time */
+            /** @description The action was performed or scheduled */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6229,12 +6246,12 @@ export interface operations {
                 author?: components["parameters"]["author"];
                 /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
-                /** @description That the request must have */
+                /** @description The expected version of the request */
                 version?: number;
             };
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 number: string;
             };
@@ -6242,7 +6259,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description It is over */
+            /** @description The change request was withdrawn */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6298,7 +6315,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6357,7 +6374,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6414,7 +6431,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6480,7 +6497,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6534,7 +6551,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6579,7 +6596,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6640,7 +6657,7 @@ export interface operations {
                 "If-Match"?: components["parameters"]["ifMatch"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6690,14 +6707,14 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page, in the order of names */
+            /** @description A page of results, sorted by name */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6734,14 +6751,14 @@ export interface operations {
             };
             path: {
                 counter: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description Its value */
+            /** @description The counter's value */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6775,7 +6792,7 @@ export interface operations {
             };
             path: {
                 counter: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6786,7 +6803,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It was set before */
+            /** @description The counter was updated */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6797,7 +6814,7 @@ export interface operations {
                     "application/json": components["schemas"]["CounterChanged"];
                 };
             };
-            /** @description It was not set before */
+            /** @description The counter was created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6838,7 +6855,7 @@ export interface operations {
             };
             path: {
                 counter: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6849,7 +6866,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Added; nobody else was told this value */
+            /** @description The new and previous values */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6892,14 +6909,14 @@ export interface operations {
             };
             path: {
                 counter: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description It is not set any more */
+            /** @description The counter was deleted */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6942,7 +6959,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -6988,7 +7005,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7041,14 +7058,14 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page, in the order of names */
+            /** @description A page of results, sorted by name */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -7085,14 +7102,14 @@ export interface operations {
             };
             path: {
                 barrier: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description Those who are inside, then those who wait, in the order in which they came */
+            /** @description The members of the current round, then the waiting members, in arrival order */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -7124,7 +7141,7 @@ export interface operations {
             };
             path: {
                 barrier: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -7136,7 +7153,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It is open */
+            /** @description The barrier is open */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -7147,7 +7164,7 @@ export interface operations {
                     "application/json": components["schemas"]["Entered"];
                 };
             };
-            /** @description It has entered; as many as are needed have not yet */
+            /** @description The session has entered and is waiting for more members */
             202: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -7181,7 +7198,7 @@ export interface operations {
     leaveDoubleBarrier: {
         parameters: {
             query?: {
-                /** @description Of one who has left and asks again: the round whose end it waits for; the open one if absent */
+                /** @description The round to wait for when repeating the request after leaving. Defaults to the open round */
                 round?: number;
             };
             header: {
@@ -7192,7 +7209,7 @@ export interface operations {
             };
             path: {
                 barrier: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -7200,7 +7217,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description It has left; all have if `remaining` is 0 */
+            /** @description The session has left. All members have left if `remaining` is 0 */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -7253,7 +7270,7 @@ export interface operations {
             };
             path: {
                 app: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7318,7 +7335,7 @@ export interface operations {
             };
             path: {
                 app: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7384,7 +7401,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7432,7 +7449,7 @@ export interface operations {
             };
             path: {
                 election: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7468,7 +7485,7 @@ export interface operations {
             header?: never;
             path: {
                 election: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7516,7 +7533,7 @@ export interface operations {
             header?: never;
             path: {
                 election: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7556,7 +7573,7 @@ export interface operations {
             };
             path: {
                 election: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -7564,7 +7581,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The session holds it */
+            /** @description The session is the leader */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -7575,7 +7592,7 @@ export interface operations {
                     "application/json": components["schemas"]["CandidateStanding"];
                 };
             };
-            /** @description The session waits for it */
+            /** @description The session is a waiting candidate */
             202: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -7610,7 +7627,7 @@ export interface operations {
             };
             path: {
                 election: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -7622,7 +7639,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The session holds it */
+            /** @description The session is the leader */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -7633,7 +7650,7 @@ export interface operations {
                     "application/json": components["schemas"]["CandidateStanding"];
                 };
             };
-            /** @description The session waits for it */
+            /** @description The session is a waiting candidate */
             202: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -7682,7 +7699,7 @@ export interface operations {
             };
             path: {
                 election: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -7724,7 +7741,7 @@ export interface operations {
             };
             path: {
                 election: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -7781,7 +7798,7 @@ export interface operations {
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7828,14 +7845,14 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page, in the order of names */
+            /** @description A page of results, sorted by name */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -7880,7 +7897,7 @@ export interface operations {
             };
             path: {
                 group: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7927,7 +7944,7 @@ export interface operations {
             path: {
                 group: string;
                 id: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7965,7 +7982,7 @@ export interface operations {
             path: {
                 group: string;
                 id: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -7976,7 +7993,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It was a member before */
+            /** @description The member was already in the group */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -7987,7 +8004,7 @@ export interface operations {
                     "application/json": components["schemas"]["MemberJoined"];
                 };
             };
-            /** @description It is a member now */
+            /** @description The member joined the group */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8028,14 +8045,14 @@ export interface operations {
             path: {
                 group: string;
                 id: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description It is no member any more */
+            /** @description The member left the group */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8063,7 +8080,7 @@ export interface operations {
                 consistency?: components["parameters"]["consistency"];
                 /** @description The `next` value of the previous page */
                 cursor?: components["parameters"]["cursor"];
-                /** @description Only of items that are deleted */
+                /** @description Includes only deleted items */
                 deleted?: boolean;
                 /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
@@ -8077,14 +8094,14 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page */
+            /** @description A page of item histories */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8108,7 +8125,7 @@ export interface operations {
     listReleases: {
         parameters: {
             query?: {
-                /** @description Only releases with lower numbers */
+                /** @description Includes only releases with a lower number */
                 before?: number;
                 /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
                 consistency?: components["parameters"]["consistency"];
@@ -8126,14 +8143,14 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page */
+            /** @description A page of releases */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8161,7 +8178,7 @@ export interface operations {
                 author?: components["parameters"]["author"];
                 /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
                 message?: components["parameters"]["message"];
-                /** @description The number of the release */
+                /** @description The release number to roll back to */
                 rollback: number;
             };
             header?: {
@@ -8175,14 +8192,14 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The item is as it was, or was so already */
+            /** @description The item was rolled back, or already matched the release */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8193,7 +8210,7 @@ export interface operations {
                     "application/json": components["schemas"]["ItemWritten"];
                 };
             };
-            /** @description The deleted item is there again */
+            /** @description The deleted item was restored */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8246,7 +8263,7 @@ export interface operations {
                 "If-Match"?: components["parameters"]["ifMatch"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8291,7 +8308,7 @@ export interface operations {
                 "Muster-Session-Secret"?: components["parameters"]["sessionSecretIfBound"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8350,7 +8367,7 @@ export interface operations {
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8389,14 +8406,14 @@ export interface operations {
             };
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page, in the order of names */
+            /** @description A page of results, sorted by name */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8426,14 +8443,14 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description Those who follow it */
+            /** @description The item's listeners */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8472,7 +8489,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8520,7 +8537,7 @@ export interface operations {
             };
             path: {
                 lock: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8556,7 +8573,7 @@ export interface operations {
             header?: never;
             path: {
                 lock: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8604,7 +8621,7 @@ export interface operations {
             header?: never;
             path: {
                 lock: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8644,7 +8661,7 @@ export interface operations {
             };
             path: {
                 locks: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -8652,7 +8669,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The session holds it */
+            /** @description The session holds the locks */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8663,7 +8680,7 @@ export interface operations {
                     "application/json": components["schemas"]["LockStanding"];
                 };
             };
-            /** @description The session waits for it */
+            /** @description The session is waiting for the locks */
             202: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8698,7 +8715,7 @@ export interface operations {
             };
             path: {
                 locks: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -8710,7 +8727,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The session holds it */
+            /** @description The session holds the locks */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8721,7 +8738,7 @@ export interface operations {
                     "application/json": components["schemas"]["LockStanding"];
                 };
             };
-            /** @description The session waits for it */
+            /** @description The session is waiting for the locks */
             202: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8770,7 +8787,7 @@ export interface operations {
             };
             path: {
                 locks: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 session: string;
             };
@@ -8817,7 +8834,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8862,7 +8879,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8873,7 +8890,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It was replaced, or was so already */
+            /** @description The metadata was replaced, or already matched */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8922,7 +8939,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -8971,7 +8988,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9030,7 +9047,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9080,14 +9097,14 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page, in the order of names */
+            /** @description A page of results, sorted by name */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9127,7 +9144,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 queue: string;
             };
@@ -9135,7 +9152,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page of its items, without their contents */
+            /** @description A page of items, without their content */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9166,7 +9183,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 queue: string;
                 session: string;
@@ -9175,7 +9192,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The session holds it, until it acknowledges it, puts it back or ends */
+            /** @description The session holds the item until it is acknowledged or requeued, or the session ends */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9200,9 +9217,9 @@ export interface operations {
     acknowledgeItem: {
         parameters: {
             query: {
-                /** @description Puts it back to its place instead */
+                /** @description Returns the item to its original position instead of removing it */
                 requeue?: boolean;
-                /** @description What the item was given with */
+                /** @description The token returned with the item */
                 token: number;
             };
             header: {
@@ -9210,7 +9227,7 @@ export interface operations {
                 "Muster-Session-Secret": components["parameters"]["sessionSecret"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 queue: string;
                 session: string;
@@ -9219,7 +9236,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The session holds it no more */
+            /** @description The item was removed or requeued */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9249,7 +9266,7 @@ export interface operations {
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 queue: string;
             };
@@ -9261,7 +9278,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It is in the queue; ids grow */
+            /** @description The item was added. Item ids are increasing */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9314,7 +9331,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9357,7 +9374,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9405,7 +9422,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9455,7 +9472,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9518,7 +9535,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9587,7 +9604,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9630,7 +9647,7 @@ export interface operations {
             path: {
                 /** @description A hierarchical name. Slashes separate segments and must not be encoded */
                 item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9678,7 +9695,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9721,7 +9738,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 target: string;
             };
@@ -9767,7 +9784,7 @@ export interface operations {
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 target: string;
             };
@@ -9833,7 +9850,7 @@ export interface operations {
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 target: string;
             };
@@ -9882,7 +9899,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -9929,7 +9946,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 semaphore: string;
             };
@@ -9965,7 +9982,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 semaphore: string;
             };
@@ -10013,7 +10030,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 semaphore: string;
             };
@@ -10053,7 +10070,7 @@ export interface operations {
                 "Muster-Min-Revision"?: components["parameters"]["minRevision"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 semaphore: string;
                 session: string;
@@ -10062,7 +10079,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The session holds it */
+            /** @description The session holds the permits */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -10073,7 +10090,7 @@ export interface operations {
                     "application/json": components["schemas"]["PermitStanding"];
                 };
             };
-            /** @description The session waits for it */
+            /** @description The session is waiting for the permits */
             202: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -10107,7 +10124,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 semaphore: string;
                 session: string;
@@ -10120,7 +10137,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The session holds it */
+            /** @description The session holds the permits */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -10131,7 +10148,7 @@ export interface operations {
                     "application/json": components["schemas"]["PermitStanding"];
                 };
             };
-            /** @description The session waits for it */
+            /** @description The session is waiting for the permits */
             202: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -10179,7 +10196,7 @@ export interface operations {
                 "Muster-Session-Secret"?: components["parameters"]["sessionSecretIfForOneself"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 semaphore: string;
                 session: string;
@@ -10237,7 +10254,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
             };
             cookie?: never;
@@ -10282,7 +10299,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10323,7 +10340,7 @@ export interface operations {
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10388,7 +10405,7 @@ export interface operations {
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10463,7 +10480,7 @@ export interface operations {
                 Prefer?: components["parameters"]["prefer"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10510,7 +10527,7 @@ export interface operations {
             };
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10548,7 +10565,7 @@ export interface operations {
             };
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10611,7 +10628,7 @@ export interface operations {
             };
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10653,7 +10670,7 @@ export interface operations {
             };
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10690,7 +10707,7 @@ export interface operations {
             };
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10725,7 +10742,7 @@ export interface operations {
             header?: never;
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10763,7 +10780,7 @@ export interface operations {
             header?: never;
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10798,7 +10815,7 @@ export interface operations {
             header?: never;
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10845,7 +10862,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10881,7 +10898,7 @@ export interface operations {
             };
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -10914,7 +10931,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
                 subscriber: string;
@@ -10966,7 +10983,7 @@ export interface operations {
                 "Muster-Fence"?: components["parameters"]["fence"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 letters, digits, '.', '_' and '-' of ASCII, the first a letter or digit */
+                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
                 namespace: components["parameters"]["namespace"];
                 service: string;
             };
@@ -11019,7 +11036,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description It does */
+            /** @description The API is reachable */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -11053,7 +11070,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description What is something else */
+            /** @description The items that changed */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -11088,11 +11105,11 @@ export interface operations {
                 consistency?: components["parameters"]["consistency"];
                 /** @description `passing` returns instances that accept new traffic; `warning` also returns those with a warning. The default is all instances, including those taken out of traffic (except in the compact form) */
                 health?: components["parameters"]["health"];
-                /** @description The instances of this one only */
+                /** @description Filters by namespace */
                 namespace?: string;
                 /** @description Includes only instances with this named port. The compact form returns that port */
                 port?: components["parameters"]["port"];
-                /** @description The instances of this one only; goes with `namespace` */
+                /** @description Filters by service. Requires `namespace` */
                 service?: string;
                 /** @description Comma-separated tags. An instance must have all of them */
                 tag?: components["parameters"]["tag"];
@@ -11142,7 +11159,7 @@ export interface operations {
                 cursor?: components["parameters"]["cursor"];
                 /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
-                /** @description Only those that are `running`, `paused` or `halted` */
+                /** @description Filters by state: `running`, `paused` or `halted` */
                 state?: "running" | "paused" | "halted";
             };
             header?: {
@@ -11158,7 +11175,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page */
+            /** @description A page of rollouts */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -11189,7 +11206,7 @@ export interface operations {
                 failing?: components["parameters"]["failing"];
                 /** @description The maximum number of results */
                 limit?: components["parameters"]["limit"];
-                /** @description Only services with this in their names, whatever its case */
+                /** @description Case-insensitive substring of the service name */
                 search?: string;
             };
             header?: {
@@ -11276,7 +11293,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It is open; with its id and secret */
+            /** @description The new session's id and secret */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -11533,7 +11550,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Its data was set, or was so already */
+            /** @description The data was set, or already matched */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -11544,7 +11561,7 @@ export interface operations {
                     "application/json": components["schemas"]["NodeWritten"];
                 };
             };
-            /** @description It was created */
+            /** @description The node was created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -11675,7 +11692,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, in the order of names */
+            /** @description A page of results, sorted by name */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];

@@ -21,20 +21,18 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * What somebody wants several items to become, for others to approve before it is published. It is
- * the node {@code /muster/change-requests/{namespace}/r{number}}; each of its children is what one
- * item shall be, and says by which revision the item was last modified when that was written.
+ * Proposed changes to several items, reviewed and then published together. Stored at {@code
+ * /muster/change-requests/{namespace}/r{number}}, with one child node per item.
  *
- * <p>What depends on how things are now, such as whether items have changed since, is not kept but
- * looked up: see {@link ChangeRequests#fault}.
+ * <p>Whether it can be published depends on the current state: see {@link ChangeRequests#fault}.
  *
- * @param version counts its contents: each replacement, and each rebase, makes a new one
- * @param makers who are known to have made its versions; not what they say
- * @param publication who made it, and why, as its releases will tell
- * @param approvals of this version: who has given them, and when
- * @param atMillis when it is to be published; 0 if that is not decided
- * @param ended absent while it is open
- * @param missed why it was not published at its time; empty if it was not to be, or has been
+ * @param version incremented by each edit and rebase
+ * @param makers the identities that created or edited it
+ * @param publication the author and message for its releases
+ * @param approvals the time of each reviewer's approval of this version
+ * @param atMillis the scheduled publication time; 0 if not scheduled
+ * @param ended null while it is open
+ * @param missed why the scheduled publication failed; otherwise empty
  */
 public record ChangeRequest(
     long number,
@@ -46,7 +44,7 @@ public record ChangeRequest(
     @Nullable End ended,
     String missed,
     Node node) {
-  /** Where those of all namespaces are. */
+  /** The root of the requests of all namespaces. */
   public static final Path ALL = Path.of("/muster/change-requests");
 
   private static final String PREFIX = "r";
@@ -55,13 +53,15 @@ public record ChangeRequest(
   private static final String APPROVAL = "approval.";
   private static final String AT = "at";
   private static final String ENDED = "ended";
+  private static final String REJECTED = "rejected";
   private static final String MISSED = "missed";
   private static final String BASE = "base";
   private static final String DELETE = "delete";
 
-  /** How a request ends. */
+  /** How a request was closed. */
   public enum End {
     PUBLISHED,
+    REJECTED,
     WITHDRAWN;
 
     public String text() {
@@ -70,12 +70,11 @@ public record ChangeRequest(
   }
 
   /**
-   * What an item shall be.
+   * The proposed change to one item.
    *
-   * @param content absent if it shall be deleted, or if the request has ended: then the history has
-   *     what was published
-   * @param base the revision that had last modified the item; 0 if there was none
-   * @param plan by which clients are given the content; absent if all are at once
+   * @param content null for a deletion, and after the request is closed
+   * @param base the item's revision that the change is based on; 0 for a new item
+   * @param plan the rollout to start; null to publish to all clients at once
    */
   public record Item(
       String name,
@@ -85,7 +84,6 @@ public record ChangeRequest(
       long base,
       @Nullable RolloutPlan plan) {
 
-    /** The attributes of its node. */
     PSortedMap<String, String> attributes() {
       PSortedMap<String, String> based = TreePMap.singleton(BASE, Long.toString(base));
       if (isDeletion) {
@@ -97,9 +95,9 @@ public record ChangeRequest(
     }
 
     /**
-     * The same, made from what the item is now. With a plan it keeps the item's metadata.
+     * Returns this change based on the current item. A rollout adopts the item's metadata.
      *
-     * @param present absent if there is no such item
+     * @param present null if the item does not exist
      */
     Item rebased(@Nullable Node present) {
       ItemMetadata now = present == null ? metadata : ItemMetadata.of(present.attributes());
@@ -112,7 +110,7 @@ public record ChangeRequest(
           plan);
     }
 
-    /** The same without its content. */
+    /** Returns this change without its content and metadata. */
     private Item ended() {
       return new Item(name, isDeletion, null, ItemMetadata.NONE, base, plan);
     }
@@ -128,9 +126,15 @@ public record ChangeRequest(
           RolloutPlan.find(attributes));
     }
 
-    /** Whether somebody has changed the item since. */
+    /** Whether the item has changed or become secret, so that the request needs a rebase. */
     public boolean moved(State state, String namespace) {
-      return Configs.revision(state, Configs.path(namespace, name)) != base;
+      return Configs.revision(state, Configs.path(namespace, name)) != base
+          || becameSecret(state, namespace);
+    }
+
+    /** Whether the content is stored in plain text although the item is now secret. */
+    public boolean becameSecret(State state, String namespace) {
+      return content != null && !content.isSealed() && Releases.wasSecret(state, namespace, name);
     }
   }
 
@@ -139,32 +143,32 @@ public record ChangeRequest(
     approvals = Collections.unmodifiableSortedMap(new TreeMap<>(approvals));
   }
 
-  // ---- where it is
+  // ---- paths
 
-  /** Where those of a namespace are. */
+  /** The path of a namespace's requests. */
   public static Path of(String namespace) {
     return ALL.child(namespace);
   }
 
-  /** Where one is. */
+  /** The path of one request. */
   public static Path of(String namespace, long number) {
     return of(namespace).child(name(number));
   }
 
-  /** Of the node; in the order of the numbers. */
+  /** The node name, padded so that names sort by number. */
   static String name(long number) {
     return PREFIX + String.format(Locale.ROOT, "%010d", number);
   }
 
   // ---- reading
 
-  /** The request of that number; absent if there was none, or it is forgotten. */
+  /** Returns the request, or null if it does not exist or has expired. */
   public static @Nullable ChangeRequest find(State state, String namespace, long number) {
     Node node = state.tree().find(of(namespace, number));
     return node == null ? null : read(name(number), node);
   }
 
-  /** What the node of that name says, below that of its namespace. */
+  /** Decodes a request from its node. */
   public static ChangeRequest read(String name, Node node) {
     PSortedMap<String, String> attributes = node.attributes();
     SortedMap<String, Long> approvals = new TreeMap<>();
@@ -179,7 +183,7 @@ public record ChangeRequest(
         makers.add(each.substring(MADE_BY.length()));
       }
     }
-    String ended = attributes.get(ENDED);
+    String ended = attributes.containsKey(REJECTED) ? REJECTED : attributes.get(ENDED);
     return new ChangeRequest(
         Long.parseLong(name.substring(PREFIX.length())),
         Long.parseLong(attributes.getOrDefault(VERSION, "1")),
@@ -192,30 +196,35 @@ public record ChangeRequest(
         node);
   }
 
-  /** In the order of their names. */
+  /** Returns the changes, sorted by item name. */
   public List<Item> items() {
     List<Item> items = new ArrayList<>(node.children().size());
     node.children().forEach((segment, child) -> items.add(Item.of(segment, child)));
     return items;
   }
 
-  /** {@code open}, {@code scheduled}, {@code published} or {@code withdrawn}. */
+  /** Returns the comments, oldest first. */
+  public List<ReviewComment> comments() {
+    return ReviewComment.readAll(node);
+  }
+
+  /** {@code open}, {@code scheduled}, {@code published}, {@code rejected} or {@code withdrawn}. */
   public String state() {
     return ended != null ? ended.text() : atMillis == 0 ? "open" : "scheduled";
   }
 
-  /** What is said to who has looked at another version. */
-  public Outcome.Refused isNot(long seen) {
+  /** The error for a caller that expected another version. */
+  public Outcome.Refused versionConflict(long seen) {
     return new Outcome.Refused(
         Outcome.Reason.REQUEST_CHANGED,
-        "the change request %d has version %d now, not %d: look at it again"
+        "Change request %d is now at version %d, not %d. Review it again."
             .formatted(number, version, seen),
         version);
   }
 
-  // ---- what becomes of it: the attributes of its node
+  // ---- state transitions
 
-  /** Of a version that nobody has approved. */
+  /** The attributes of a new version, without approvals. */
   static PSortedMap<String, String> made(
       long version, Set<String> makers, Publication publication) {
     Limits.atMost(
@@ -231,15 +240,19 @@ public record ChangeRequest(
     return attributes;
   }
 
-  /** Of the next version; what somebody made of the last one may still be in it. */
-  PSortedMap<String, String> revised(String by, Publication said) {
+  /** The attributes of the next version. Earlier editors stay, since their changes may remain. */
+  PSortedMap<String, String> revised(String by, Publication publication) {
     Set<String> all = new TreeSet<>(makers);
     all.add(by);
-    return made(version + 1, all, said);
+    return made(version + 1, all, publication);
   }
 
   PSortedMap<String, String> approved(String by, long millis) {
     return node.attributes().plus(APPROVAL + by, Long.toString(millis));
+  }
+
+  PSortedMap<String, String> unapproved(String by) {
+    return node.attributes().minus(APPROVAL + by);
   }
 
   PSortedMap<String, String> scheduled(long millis) {
@@ -250,7 +263,7 @@ public record ChangeRequest(
     return node.attributes().minus(AT).plus(MISSED, why);
   }
 
-  /** What ends it; its contents go, so that what is over fills no namespace. */
+  /** The changes that close the request and drop its contents to free the quota. */
   List<Change> ended(String namespace, End how) {
     Path path = of(namespace, number);
     List<Change> changes = new ArrayList<>();
@@ -261,9 +274,14 @@ public record ChangeRequest(
                 path.child(Segments.of(item.name)), Bytes.EMPTY, item.ended().attributes()));
       }
     }
+    // Older members cannot parse "rejected". They read the request as withdrawn, and so never
+    // publish it.
+    Map<String, String> end =
+        how == End.REJECTED
+            ? Map.of(ENDED, End.WITHDRAWN.text(), REJECTED, "")
+            : Map.of(ENDED, how.text());
     changes.add(
-        new Change.SetAttributes(
-            path, node.attributes().minus(AT).minus(MISSED).plus(ENDED, how.text())));
+        new Change.SetAttributes(path, node.attributes().minus(AT).minus(MISSED).plusAll(end)));
     return changes;
   }
 }

@@ -12,7 +12,6 @@ import dev.muster.core.Change;
 import dev.muster.core.Command;
 import dev.muster.core.Guard;
 import dev.muster.core.Life;
-import dev.muster.core.Limits;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.Reply;
@@ -31,14 +30,13 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
 /**
- * Changes of several items that others approve before they are published, all in one transaction.
- * That transaction happens only if the request, the items, their schemas and the namespace's rule
- * are as they were when it was found to be in order; and it ends the request, so that none is
- * published twice, whoever tries.
+ * Creates, edits and publishes change requests. Publishing is one transaction, guarded against
+ * changes to the request, its items, their schemas and the namespace's rule. It also closes the
+ * request, so that a request is published at most once.
  */
 @Singleton
 public class ChangeRequests {
-  /** What the audit trail calls it. */
+  /** The audit action. */
   static final String PUBLISH = "change-request.publish";
 
   private final Ledger ledger;
@@ -52,37 +50,62 @@ public class ChangeRequests {
     this.contents = new RequestContents(publisher);
   }
 
-  /** Of a cluster that keeps no secrets. */
+  /** Creates the service without a master key. */
   ChangeRequests(Ledger ledger) {
     this(ledger, new Secrets(MasterKeys.NONE));
   }
 
   /**
-   * What somebody wants of an item.
+   * A change to one item, as the caller specifies it. With neither content nor property, it deletes
+   * the item.
    *
-   * @param content absent if it shall be deleted
-   * @param base the revision that it was made from; absent for the newest
-   * @param plan by which clients are given the content; absent if all are at once
+   * @param base the revision that the change is based on; null for the current one
+   * @param plan the rollout to start; null to publish to all clients at once
+   * @param property derives the content from the current item
    */
   public record Wish(
       String item,
       @Nullable Content content,
       MetadataChange metadata,
       @Nullable Long base,
-      @Nullable RolloutPlan plan) {}
+      @Nullable RolloutPlan plan,
+      @Nullable PropertyEdit property) {
+
+    Wish(
+        String item,
+        @Nullable Content content,
+        MetadataChange metadata,
+        @Nullable Long base,
+        @Nullable RolloutPlan plan) {
+      this(item, content, metadata, base, plan, null);
+    }
+
+    boolean isDeletion() {
+      return content == null && property == null;
+    }
+  }
 
   /**
-   * Who does something, and what they may.
+   * Sets or removes one property.
    *
-   * @param name by which they are known, not what they say
-   * @param permitted throws if they may not do it with this request
+   * @param value null to remove it
+   * @param line a line of the document to edit in a multi-document file; 0 if not given
+   * @param mayReveal whether the caller may decrypt the item, which editing a secret requires
+   */
+  public record PropertyEdit(String key, @Nullable String value, int line, boolean mayReveal) {}
+
+  /**
+   * The caller of an operation.
+   *
+   * @param name the authenticated name
+   * @param permitted throws if the caller lacks permission for the request
    */
   public record Actor(String name, Consumer<ChangeRequest> permitted) {}
 
-  /** Some of a listing, newest first. */
+  /** A page of requests, newest first. */
   public record Page(List<ChangeRequest> requests, boolean more) {}
 
-  /** What the audit trail calls a request: its address in the API. */
+  /** The audit subject of a request: its API path. */
   public static String subject(String namespace, long number) {
     return "namespaces/" + namespace + "/change-requests/" + number;
   }
@@ -109,21 +132,23 @@ public class ChangeRequests {
     return new Page(found, false);
   }
 
-  /** Why a request could not be published in this state; absent if it can. May need long. */
+  /**
+   * Returns what prevents publishing the request, or null. Validates contents, so it can be slow.
+   */
   public Outcome.@Nullable Refused fault(State state, String namespace, ChangeRequest request) {
     if (request.ended() != null) {
-      return over(request);
+      return alreadyClosed(request);
     }
     Node node = Namespaces.find(state, namespace);
-    int demanded = node == null ? 0 : ChangeRule.of(node).approvals();
+    int required = node == null ? 0 : ChangeRule.of(node).approvals();
     int given = request.approvals().size();
-    if (given < demanded) {
+    if (given < required) {
       return new Outcome.Refused(
           Outcome.Reason.REVIEW_NEEDED,
-          "version %d of the change request %d has %d of %d approvals"
-              .formatted(request.version(), request.number(), given, demanded),
+          "Version %d of change request %d has %d of %d approvals."
+              .formatted(request.version(), request.number(), given, required),
           given,
-          Map.of("approvals", demanded));
+          Map.of("approvals", required));
     }
     for (Item item : request.items()) {
       Outcome.Refused fault = fault(state, namespace, item);
@@ -134,23 +159,23 @@ public class ChangeRequests {
     return null;
   }
 
-  /** Why nothing but what is forced is published in a namespace now; absent if it is not frozen. */
+  /** Returns the error for a namespace that is frozen now, or null. */
   public static Outcome.@Nullable Refused frozen(State state, String namespace) {
     Node node = Namespaces.find(state, namespace);
     return node == null ? null : ChangeRule.of(node).frozen(namespace, System.currentTimeMillis());
   }
 
-  /** Why one of its items could not be published; absent if it can. */
+  /** Returns what prevents publishing one item, or null. */
   public Outcome.@Nullable Refused fault(State state, String namespace, Item item) {
     return contents.fault(state, namespace, item);
   }
 
-  // ---- making one
+  // ---- creating and editing
 
   /**
-   * Makes a request.
+   * Creates a request. Fails if a content is invalid or the namespace is full.
    *
-   * @param madeBy who is known to make it, and nobody who approves it
+   * @param madeBy the authenticated name of the author, who cannot approve it
    */
   public CompletableFuture<Outcome> create(
       String namespace, List<Wish> wishes, String madeBy, Publication publication) {
@@ -181,13 +206,13 @@ public class ChangeRequests {
     List<Change> changes = new ArrayList<>();
     changes.add(new Change.Ensure(all, Life.persistent()));
     if (known != null) {
-      RequestContents.forget(state, all, known, changes);
+      RequestContents.evictClosed(state, all, known, changes);
     }
     changes.add(new Change.Create(path, Bytes.EMPTY, made, Life.persistent(), false));
     return fill(state, namespace, number, wishes, guards, changes, made);
   }
 
-  /** Gives a request other contents, which nobody has approved. */
+  /** Replaces the changes of a request, which resets its approvals. */
   public CompletableFuture<Outcome> revise(
       String namespace, long number, List<Wish> wishes, Actor actor, Publication publication) {
     return change(
@@ -220,8 +245,8 @@ public class ChangeRequests {
       List<Change> changes,
       PSortedMap<String, String> made) {
     List<Guard> all = new ArrayList<>(guards);
-    boolean onlyDeletes = wishes.stream().allMatch(wish -> wish.content() == null);
-    Outcome.Refused refused = // who makes room needs none
+    boolean onlyDeletes = wishes.stream().allMatch(Wish::isDeletion);
+    Outcome.Refused refused = // deletions are allowed in a full namespace
         onlyDeletes ? null : Quota.demandRoom(state, namespace, 0, all);
     if (refused == null) {
       refused =
@@ -234,11 +259,11 @@ public class ChangeRequests {
     return submit(number, all, changes);
   }
 
-  // ---- what is done with one
+  // ---- rebasing, withdrawing and publishing
 
   /**
-   * Takes the newest revisions of its items as what it was made from; nobody has approved that. It
-   * stays the work of who has made it, whoever does this.
+   * Bases a request on the current revisions of its items, and resets its approvals if any item
+   * changed. The actor does not become one of its editors.
    */
   public CompletableFuture<Outcome> rebase(String namespace, long number, Actor actor) {
     return change(
@@ -247,14 +272,10 @@ public class ChangeRequests {
         actor,
         (state, request) -> {
           Path path = ChangeRequest.of(namespace, number);
+          List<Guard> guards = new ArrayList<>(List.of(unchanged(namespace, request)));
           List<Change> changes = new ArrayList<>();
           for (Item item : request.items()) {
-            Item rebased = item.rebased(Configs.find(state, namespace, item.name()));
-            if (!rebased.equals(item)) {
-              changes.add(
-                  new Change.SetAttributes(
-                      path.child(Segments.of(item.name())), rebased.attributes()));
-            }
+            contents.rebase(state, namespace, path, item, guards, changes);
           }
           changes.add(
               new Change.SetAttributes(
@@ -263,43 +284,11 @@ public class ChangeRequests {
                       ? request.node().attributes()
                       : ChangeRequest.made(
                           request.version() + 1, request.makers(), request.publication())));
-          return submit(number, List.of(unchanged(namespace, request)), changes);
+          return submit(number, guards, changes);
         });
   }
 
-  /**
-   * Approves a version of a request.
-   *
-   * @param version that was looked at
-   */
-  public CompletableFuture<Outcome> approve(
-      String namespace, long number, long version, Actor actor) {
-    return change(
-        namespace,
-        number,
-        actor,
-        (state, request) -> {
-          if (request.version() != version) {
-            return new Writes.Decision.Answer(request.isNot(version));
-          }
-          if (request.makers().contains(actor.name())) {
-            return Writes.refuse(
-                Outcome.Reason.OWN_REQUEST,
-                "'%s' has made one of its versions, and others approve it".formatted(actor.name()));
-          }
-          if (!request.approvals().containsKey(actor.name())) {
-            Limits.atMost(
-                "request.approvals",
-                request.approvals().size() + 1L,
-                ConfigLimits.APPROVALS_MAX,
-                "approvals");
-          }
-          return set(
-              namespace, request, request.approved(actor.name(), System.currentTimeMillis()));
-        });
-  }
-
-  /** Ends a request without publishing it. */
+  /** Closes a request without publishing it. */
   public CompletableFuture<Outcome> withdraw(String namespace, long number, Actor actor) {
     return change(
         namespace,
@@ -315,7 +304,7 @@ public class ChangeRequests {
   /**
    * Publishes a request.
    *
-   * @param act remembered with it if it is published by force, which a frozen namespace needs
+   * @param act the audit event of a forced publication, which overrides a freeze; otherwise null
    */
   public CompletableFuture<Outcome> publish(
       String namespace, long number, Actor actor, @Nullable Act act) {
@@ -328,15 +317,15 @@ public class ChangeRequests {
           if (act != null && request.items().stream().anyMatch(item -> item.plan() != null)) {
             return Writes.refuse(
                 Outcome.Reason.INAPPLICABLE_CHANGE,
-                "what goes by steps is not published by force: the freeze would pause it at the"
-                    + " next one. Ask for it without 'rollout'");
+                "A rollout cannot be force-published: the freeze would pause it at its next step."
+                    + " Remove 'rollout' from the change request.");
           }
-          List<Change> told = act == null ? List.of() : AuditTrail.record(state, act);
-          return publication(state, namespace, request, backing, List.of(), told);
+          List<Change> audit = act == null ? List.of() : AuditTrail.record(state, act);
+          return publication(state, namespace, request, backing, List.of(), audit);
         });
   }
 
-  /** Has a request published at a time, if it could be published now and is not frozen then. */
+  /** Schedules a request. Fails if it cannot be published now or the time falls within a freeze. */
   public CompletableFuture<Outcome> schedule(
       String namespace, long number, long atMillis, Actor actor) {
     return change(
@@ -355,13 +344,9 @@ public class ChangeRequests {
         });
   }
 
-  // ---- how, also for those that are published at their time
+  // ---- shared with reviews and scheduled publication
 
-  /**
-   * Does something with a request that is open.
-   *
-   * @param decide what, seen from one state
-   */
+  /** Runs an operation on an open request, retrying on conflicts. */
   CompletableFuture<Outcome> change(
       String namespace,
       long number,
@@ -381,20 +366,20 @@ public class ChangeRequests {
                   if (request == null) {
                     return Writes.refuse(
                         Outcome.Reason.UNKNOWN_REQUEST,
-                        "there is no change request %d in the namespace '%s'"
+                        "Change request %d does not exist in namespace '%s'."
                             .formatted(number, namespace));
                   }
                   actor.permitted.accept(request);
                   return request.ended() == null
                       ? decide.apply(state, request)
-                      : new Writes.Decision.Answer(over(request));
+                      : new Writes.Decision.Answer(alreadyClosed(request));
                 }));
   }
 
-  private static Outcome.Refused over(ChangeRequest request) {
+  private static Outcome.Refused alreadyClosed(ChangeRequest request) {
     return new Outcome.Refused(
         Outcome.Reason.REQUEST_ENDED,
-        "the change request %d is %s: make another one"
+        "Change request %d is already %s. Create a new one."
             .formatted(request.number(), request.state()));
   }
 
@@ -412,7 +397,7 @@ public class ChangeRequests {
         List.of(new Change.SetAttributes(path, attributes)));
   }
 
-  /** The last of the changes is that of the request. */
+  /** Submits a transaction whose last change is to the request's node. */
   static Writes.Decision submit(long number, List<Guard> guards, List<Change> changes) {
     return submit(number, guards, changes, Backing.NONE);
   }
@@ -430,10 +415,10 @@ public class ChangeRequests {
   }
 
   /**
-   * What publishes a request, if it can be.
+   * Builds the transaction that publishes a request, or returns why it cannot be published.
    *
-   * @param fences what has to hold besides
-   * @param told what happens besides
+   * @param fences additional guards
+   * @param audit the audit records to write with it
    */
   Writes.Decision publication(
       State state,
@@ -441,7 +426,7 @@ public class ChangeRequests {
       ChangeRequest request,
       Backing backing,
       List<Guard> fences,
-      List<Change> told) {
+      List<Change> audit) {
     List<Guard> guards = new ArrayList<>(fences);
     guards.add(unchanged(namespace, request));
     List<Change> changes = new ArrayList<>();
@@ -452,7 +437,7 @@ public class ChangeRequests {
     if (fault != null) {
       return new Writes.Decision.Answer(fault);
     }
-    changes.addAll(told);
+    changes.addAll(audit);
     changes.addAll(request.ended(namespace, End.PUBLISHED));
     return submit(request.number(), guards, changes, backing);
   }

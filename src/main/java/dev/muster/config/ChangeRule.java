@@ -19,13 +19,10 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
 /**
- * What a namespace demands before its items change: approvals, and that it is not frozen. Kept as
- * attributes of the namespace's node, and enforced where all writes of this package pass ({@link
- * Writes}), by what a transaction changes: whoever writes one cannot forget it.
+ * A namespace's required approvals and freeze windows, stored as attributes of its node. {@link
+ * Writes} enforces them on every transaction, based on the paths that it changes.
  *
- * @param approvals of others than the author of a {@link ChangeRequest}; 0 if items are published
- *     without one
- * @param freezes windows in which nothing changes
+ * @param approvals how many a {@link ChangeRequest} needs; 0 allows direct publishing
  */
 public record ChangeRule(int approvals, List<Freeze> freezes) {
   private static final String APPROVALS = "approvals";
@@ -36,20 +33,20 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
   }
 
   /**
-   * A window in which nothing changes.
+   * A period during which items cannot change.
    *
-   * @param untilMillis the first moment after it
+   * @param untilMillis exclusive
    */
   public record Freeze(long fromMillis, long untilMillis, String reason) {
 
     /**
-     * This, if it may be written.
+     * Validates and returns this freeze.
      *
-     * @throws InvalidMetadataException if it ends before it begins, or its reason is no plain text
+     * @throws InvalidMetadataException if the period is empty or the reason has control characters
      */
     Freeze checked() {
       if (untilMillis <= fromMillis) {
-        throw new InvalidMetadataException("freezes", "a freeze ends after it begins");
+        throw new InvalidMetadataException("freezes", "a freeze must end after it starts");
       }
       PlainText.firstFault(reason)
           .ifPresent(
@@ -74,7 +71,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
     }
   }
 
-  /** What is wished; what is absent stays. */
+  /** An update of the rule. Null fields keep their value. */
   public record Wish(@Nullable Integer approvals, @Nullable List<Freeze> freezes) {
     public static final Wish NONE = new Wish(null, null);
 
@@ -89,7 +86,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
       }
     }
 
-    /** Attributes with these, or with those that there were before. */
+    /** Adds the updated rule to {@code attributes}, taking unset fields from {@code before}. */
     PSortedMap<String, String> in(
         PSortedMap<String, String> attributes, PSortedMap<String, String> before) {
       PSortedMap<String, String> all = attributes;
@@ -105,7 +102,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
     }
   }
 
-  /** That of a namespace, given its node. */
+  /** Reads the rule from a namespace's node. */
   public static ChangeRule of(Node namespace) {
     PSortedMap<String, String> attributes = namespace.attributes();
     return new ChangeRule(
@@ -123,16 +120,15 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
     return freezes;
   }
 
-  /** Why nothing changes at a time; absent if it may. */
+  /** Returns the error for a write at that time, or null if the namespace is not frozen then. */
   Outcome.@Nullable Refused frozen(String namespace, long millis) {
     for (Freeze freeze : freezes) {
       if (freeze.fromMillis <= millis && millis < freeze.untilMillis) {
         String until = Instant.ofEpochMilli(freeze.untilMillis).toString();
         return new Outcome.Refused(
             Outcome.Reason.FROZEN,
-            "the namespace '%s' is frozen until %s: %s. What cannot wait is published by force, as a"
-                    .formatted(namespace, until, freeze.reason)
-                + " change request",
+            "Namespace '%s' is frozen until %s: %s.".formatted(namespace, until, freeze.reason)
+                + " An administrator can force-publish an urgent change request.",
             -1,
             Map.of("until", until, "reason", freeze.reason));
       }
@@ -140,22 +136,19 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
     return null;
   }
 
-  // ---- where all writes pass
+  // ---- enforcement
 
-  /** What a write has behind it. */
+  /** How a write was authorized. */
   enum Backing {
-    /** Nothing. */
+    /** A direct write. */
     NONE,
-    /** A change request with the approvals that the namespace demands, in the state decided by. */
+    /** A change request with the required approvals. */
     APPROVED,
-    /** The same, and somebody who may publish in a frozen namespace. */
+    /** An approved change request that an administrator publishes despite a freeze. */
     FORCED
   }
 
-  /**
-   * Refuses what changes items against their namespace's rule; sees to it that what is let through
-   * happens only while the rule is the same.
-   */
+  /** Rejects a write that violates a rule, and guards any other against a change of the rule. */
   static Writes.Decision enforce(State state, Writes.Decision decision) {
     if (!(decision instanceof Writes.Decision.Submit submit)) {
       return decision;
@@ -178,12 +171,12 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
         submit.backing());
   }
 
-  /** Why nobody can change items of a namespace now but by a request; absent if they can. */
+  /** Returns the error that a direct write would get now, or null if it is allowed. */
   public static Outcome.@Nullable Refused refusal(State state, String namespace) {
     return refusal(state, namespace, Backing.NONE);
   }
 
-  /** The same of what a rollout does by its plan. */
+  /** Returns the error that the next step of a rollout would get, or null if it is allowed. */
   static Outcome.@Nullable Refused refusal(State state, String namespace, RolloutPlan plan) {
     return refusal(state, namespace, backing(state, namespace, plan));
   }
@@ -193,7 +186,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
     return node == null ? null : of(node).refusal(namespace, backing);
   }
 
-  /** What a rollout has behind it that goes on by its plan. */
+  /** A rollout's steps count as approved while it has as many approvals as the rule requires. */
   static Backing backing(State state, String namespace, RolloutPlan plan) {
     Node node = Namespaces.find(state, namespace);
     return node != null && plan.approvals() >= of(node).approvals()
@@ -205,8 +198,8 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
     if (approvals > 0 && backing == Backing.NONE) {
       return new Outcome.Refused(
           Outcome.Reason.REVIEW_NEEDED,
-          ("changes of the namespace '%s' need %d approval%s: make a change request of it, or have"
-                  + " an administrator of the namespace set 'approvals' to 0")
+          ("Changes in namespace '%s' need %d approval%s. Create a change request, or ask a"
+                  + " namespace administrator to set 'approvals' to 0.")
               .formatted(namespace, approvals, approvals == 1 ? "" : "s"),
           -1,
           Map.of("approvals", approvals));
@@ -214,7 +207,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
     return backing == Backing.FORCED ? null : frozen(namespace, System.currentTimeMillis());
   }
 
-  /** Whether it gives a rollout's content to nobody who is not given it already. */
+  /** Whether the change only pauses, halts or aborts a rollout. */
   private static boolean holdsBack(State state, Change change) {
     if (!(change instanceof Change.SetAttributes set)) {
       return change instanceof Change.DeleteSubtree;
@@ -225,7 +218,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
     return plan.pace() == RolloutPlan.Pace.HALTED || (before != null && plan.isPauseOf(before));
   }
 
-  /** That the rule of a namespace is still what it is. */
+  /** Guards against a change of the namespace's rule. */
   static Guard unchanged(State state, String namespace) {
     Path path = Namespaces.path(namespace);
     Node node = state.tree().find(path);

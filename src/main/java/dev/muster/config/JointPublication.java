@@ -15,9 +15,8 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * What makes all items of a change request what they shall be, or begins their rollouts, in one
- * transaction. Their contents have been checked in the same state, and the transaction happens only
- * if that still counts.
+ * Builds the transaction that publishes all items of a change request or starts their rollouts. The
+ * contents must have been validated against the same state.
  */
 final class JointPublication {
   private final Publisher publisher;
@@ -30,8 +29,8 @@ final class JointPublication {
   private final List<Change> changes;
 
   /**
-   * @param guards of the transaction, to be added to
-   * @param changes of the transaction, to be added to
+   * @param guards receives the guards of the transaction
+   * @param changes receives its changes
    */
   JointPublication(
       Publisher publisher,
@@ -44,7 +43,7 @@ final class JointPublication {
     this.state = state;
     this.namespace = namespace;
     this.items = new ArrayList<>(request.items());
-    Collections.reverse(items); // what is in a folder goes before it
+    Collections.reverse(items); // children before their folder
     String message = request.publication().message();
     this.publication =
         new Publication(
@@ -55,7 +54,7 @@ final class JointPublication {
     this.changes = changes;
   }
 
-  /** Adds all of it, deletions first; answers why there is no room for it. */
+  /** Adds all items, deletions first. Returns an error if they exceed the quota. */
   Outcome.@Nullable Refused add() {
     guards.add(Schemas.unchanged(state, namespace));
     for (Item item : items) {
@@ -73,9 +72,6 @@ final class JointPublication {
         Path path = Configs.path(namespace, item.name());
         if (content.isSealed()) {
           content = publisher.sealed(state, namespace, item.name(), content, guards, changes);
-        } else if (Releases.wasSecret(state, namespace, item.name())) {
-          // since the request was made
-          throw Publisher.withheld(item.name(), "a change request cannot publish it in clear");
         }
         Node present = state.tree().find(path);
         guards.add(
@@ -102,10 +98,10 @@ final class JointPublication {
     if (node != null
         && node.data().equals(content.data())
         && node.attributes().equals(attributes)) {
-      return; // as of a PUT of what is there
+      return; // unchanged, so no new release
     }
     if (path.depth() > 3) {
-      // It may have been there, and have gone with the last item in it.
+      // A deletion in this transaction may have removed the folder.
       changes.add(new Change.Ensure(path.parent(), Life.persistent()));
     }
     Edit.Edition edition =

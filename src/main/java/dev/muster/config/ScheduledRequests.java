@@ -27,17 +27,17 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes change requests when their time has come. Each once, whoever leads: the transaction
- * that publishes one ends it. What cannot be published then says so, and waits for somebody to
- * decide anew; only where nobody can tell what came of it, it is tried again.
+ * The leader task that publishes scheduled change requests. A request that cannot be published
+ * records the reason and is unscheduled. Only attempts with an unknown outcome are retried, which
+ * is safe because publishing closes the request.
  */
 public final class ScheduledRequests implements Duty {
-  /** After which a request that may not have been published is looked at again. */
+  /** The delay before retrying an attempt with an unknown outcome. */
   static final long RETRY_MILLIS = 2_000;
 
   private static final int WHY_CHARS_MAX = 500;
 
-  private static final Actor NOBODY = new Actor("", any -> {});
+  private static final Actor SCHEDULER = new Actor("", any -> {});
 
   private static final Logger LOG = Logger.getLogger(ScheduledRequests.class);
 
@@ -45,7 +45,7 @@ public final class ScheduledRequests implements Duty {
   private final ChangeRequests requests;
   private final TimeOfDay clock;
 
-  /** By when it is looked at again. Guarded by this: answers come on other threads. */
+  /** The earliest retry time of each attempted request. Guarded by this. */
   private final Map<Scheduled, Long> tried = new HashMap<>();
 
   private Tenure tenure = new Tenure(0);
@@ -57,8 +57,8 @@ public final class ScheduledRequests implements Duty {
   private List<Scheduled> all = List.of();
 
   /**
-   * @param clockMillis the time of day
-   * @param monotonicMillis a clock that nobody sets
+   * @param clockMillis the wall clock
+   * @param monotonicMillis a monotonic clock
    */
   public ScheduledRequests(
       Ledger ledger, Secrets secrets, LongSupplier clockMillis, LongSupplier monotonicMillis) {
@@ -136,13 +136,13 @@ public final class ScheduledRequests implements Duty {
   private Writes.Decision publication(
       State state, Scheduled due, ChangeRequest request, Guard fence) {
     Act act = act(due, request, Map.of());
-    List<Change> told = new ArrayList<>(AuditTrail.record(state, act));
-    told.addAll(Outbox.done(act));
+    List<Change> audit = new ArrayList<>(AuditTrail.record(state, act));
+    audit.addAll(Outbox.done(act));
     return requests.publication(
-        state, due.namespace, request, Backing.APPROVED, List.of(fence), told);
+        state, due.namespace, request, Backing.APPROVED, List.of(fence), audit);
   }
 
-  /** Has the request say why; it is not tried again. */
+  /** Records the failure and unschedules the request. */
   private CompletableFuture<Outcome> miss(Scheduled due, String why, Guard fence) {
     String cut = why.length() <= WHY_CHARS_MAX ? why : why.substring(0, WHY_CHARS_MAX);
     return change(due, (state, request) -> missed(due, request, cut, fence))
@@ -150,13 +150,13 @@ public final class ScheduledRequests implements Duty {
             outcome ->
                 outcome instanceof Outcome.Refused refused
                         && refused.reason() == Outcome.Reason.DATA_BUDGET
-                    ? change(due, (state, request) -> missedWithoutRoom(due, request, fence))
+                    ? change(due, (state, request) -> missedOverBudget(due, request, fence))
                     : CompletableFuture.completedFuture(outcome))
         .thenApply(
             outcome -> {
               if (outcome instanceof Outcome.Requested) {
                 LOG.warnf(
-                    "change request %d of '%s' is not published at its time: %s",
+                    "Scheduled publication of change request %d in '%s' failed: %s",
                     due.number, due.namespace, why);
               }
               return outcome;
@@ -172,32 +172,32 @@ public final class ScheduledRequests implements Duty {
         due.number, List.of(fence, ChangeRequests.unchanged(due.namespace, request)), changes);
   }
 
-  /** It must not be published later, though there is no room to say why. */
-  private static Writes.Decision missedWithoutRoom(
+  /** Unschedules the request with a reason short enough to fit into a full data budget. */
+  private static Writes.Decision missedOverBudget(
       Scheduled due, ChangeRequest request, Guard fence) {
     return ChangeRequests.submit(
         due.number,
         List.of(fence, ChangeRequests.unchanged(due.namespace, request)),
         List.of(
             new Change.SetAttributes(
-                ChangeRequest.of(due.namespace, due.number), request.missed("no room"))));
+                ChangeRequest.of(due.namespace, due.number), request.missed("no space"))));
   }
 
-  /** Refused if it is no longer to be published then. */
+  /** Runs the operation unless the request was rescheduled. */
   private CompletableFuture<Outcome> change(
       Scheduled due, BiFunction<State, ChangeRequest, Writes.Decision> decide) {
     return requests.change(
         due.namespace,
         due.number,
-        NOBODY,
+        SCHEDULER,
         (state, request) ->
             request.atMillis() == due.atMillis
                 ? decide.apply(state, request)
                 : Writes.refuse(
-                    Outcome.Reason.REQUEST_CHANGED, "it is not to be published then any more"));
+                    Outcome.Reason.REQUEST_CHANGED, "The change request was rescheduled."));
   }
 
-  /** What the audit trail is told of it. */
+  /** The audit event of a scheduled publication. */
   private static Act act(Scheduled due, ChangeRequest request, Map<String, String> more) {
     Map<String, String> facts = new HashMap<>(more);
     facts.put("scheduled", Instant.ofEpochMilli(due.atMillis).toString());
@@ -210,19 +210,24 @@ public final class ScheduledRequests implements Duty {
         facts);
   }
 
-  /** Why it will not be published however often it is tried; absent if it is, or may be. */
+  /** Returns the reason for a permanent failure, or null after a success or a transient failure. */
   private static @Nullable String why(@Nullable Outcome outcome, @Nullable Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause != null && !(cause instanceof UnavailableException)) {
-      LOG.debugf(cause, "a change request could not be published at its time");
+      LOG.debugf(cause, "Scheduled publication of a change request failed");
       return String.valueOf(cause.getMessage());
     }
-    return outcome instanceof Outcome.Refused refused
-            && refused.reason() != Outcome.Reason.CONTENTION
-            && refused.reason() != Outcome.Reason.REQUEST_CHANGED
-            && refused.reason() != Outcome.Reason.REQUEST_ENDED
-        ? refused.detail()
-        : null;
+    if (!(outcome instanceof Outcome.Refused refused)) {
+      return null;
+    }
+    return switch (refused.reason()) {
+      case CONTENTION, REQUEST_CHANGED, REQUEST_ENDED -> null;
+      // The details can quote the content, and the stored reason remains if the item becomes
+      // secret.
+      case INVALID_CONTENT -> "The content of an item is invalid.";
+      case SCHEMA_VIOLATION -> "The content of an item violates a schema.";
+      default -> refused.detail();
+    };
   }
 
   private synchronized void settled(Scheduled due, Tenure under) {

@@ -13,9 +13,9 @@ import dev.muster.config.ChangeRequests.Actor;
 import dev.muster.config.ChangeRequests.Wish;
 import dev.muster.config.ChangeRule.Freeze;
 import dev.muster.config.secret.Keys;
-import dev.muster.config.secret.SecretException;
 import dev.muster.config.secret.Secrets;
 import dev.muster.core.Bytes;
+import dev.muster.core.LimitExceededException;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.ledger.Ledger;
@@ -49,6 +49,7 @@ class ChangeRequestsTest {
   private final Configs configs = new Configs(ledger);
   private final Rollouts rollouts = new Rollouts(ledger);
   private final ChangeRequests requests = new ChangeRequests(ledger);
+  private final ChangeReviews reviews = new ChangeReviews(requests);
 
   @BeforeEach
   void namespace() {
@@ -105,7 +106,7 @@ class ChangeRequestsTest {
   private void approve(long number, String... who) {
     for (String each : who) {
       ChangeRequest request = find(number);
-      Outcome done = requests.approve("n", number, request.version(), by(each)).join();
+      Outcome done = reviews.approve("n", number, request.version(), by(each), "").join();
       assertInstanceOf(Outcome.Requested.class, done, done::toString);
     }
   }
@@ -156,15 +157,18 @@ class ChangeRequestsTest {
   void whoHasMadeOneOfItsVersionsDoesNotApproveIt() {
     demand(1);
     long number = make(to("x", "1"));
-    assertRefused(Outcome.Reason.OWN_REQUEST, requests.approve("n", number, 1, by("ann")).join());
+    assertRefused(
+        Outcome.Reason.OWN_REQUEST, reviews.approve("n", number, 1, by("ann"), "").join());
     approve(number, "bob");
     // Bob adds something of his own: what Ann has asked for may still be in it.
     requests.revise("n", number, List.of(to("x", "2")), by("bob"), ANN).join();
     assertRefused(Outcome.Reason.REVIEW_NEEDED, publish(number));
     assertRefused(
-        Outcome.Reason.REQUEST_CHANGED, requests.approve("n", number, 1, by("eve")).join());
-    assertRefused(Outcome.Reason.OWN_REQUEST, requests.approve("n", number, 2, by("bob")).join());
-    assertRefused(Outcome.Reason.OWN_REQUEST, requests.approve("n", number, 2, by("ann")).join());
+        Outcome.Reason.REQUEST_CHANGED, reviews.approve("n", number, 1, by("eve"), "").join());
+    assertRefused(
+        Outcome.Reason.OWN_REQUEST, reviews.approve("n", number, 2, by("bob"), "").join());
+    assertRefused(
+        Outcome.Reason.OWN_REQUEST, reviews.approve("n", number, 2, by("ann"), "").join());
     approve(number, "eve");
     assertInstanceOf(Outcome.Requested.class, publish(number));
     assertEquals("2", read("x"));
@@ -430,20 +434,96 @@ class ChangeRequestsTest {
   }
 
   @Test
-  void whatHasBecomeSecretSinceIsNotPublishedInClear() {
-    ChangeRequests some = new ChangeRequests(ledger, new Secrets(Keys.of("a")));
-    some.create("n", List.of(to("x", "clear")), "ann", ANN).join();
-    Wish wish =
-        new Wish("x", content("hunter2"), new MetadataChange(null, null, null, true), null, null);
-    some.create("n", List.of(wish), "ann", ANN).join();
-    some.publish("n", 2, by("ann"), null).join();
-    some.rebase("n", 1, by("ann")).join();
-    CompletionException refused =
-        assertThrows(CompletionException.class, () -> some.publish("n", 1, by("ann"), null).join());
-    assertInstanceOf(SecretException.class, refused.getCause());
-    Node item = Configs.find(ledger.local(), "n", "x");
-    assertNotNull(item);
-    assertTrue(Content.of(item).isSealed());
+  void rebasingEncryptsContentWhoseItemBecameSecret() {
+    Secrets secrets = new Secrets(Keys.of("a"));
+    ChangeRequests some = new ChangeRequests(ledger, secrets);
+    put(configs, "canary", "old").join();
+    RolloutPlan plan = RolloutPlan.of(RolloutSteps.parse("5:10m,100"), Selector.all(), 0);
+    long number =
+        make(
+            to("x", "clear"),
+            to("deleted", "clear"),
+            new Wish("canary", content("clear"), MetadataChange.NONE, null, plan));
+    MetadataChange secret = new MetadataChange(null, null, null, true);
+    for (String item : List.of("x", "deleted", "canary")) {
+      new Configs(ledger, secrets).put("n", item, content("hunter2"), secret, ANN, NONE).join();
+    }
+    configs.delete("n", "deleted", ANN, NONE).join();
+    find(number).items().forEach(item -> assertTrue(item.moved(ledger.local(), "n"), item.name()));
+    assertRefused(Outcome.Reason.BASE_MOVED, publish(number));
+
+    some.rebase("n", number, by("ann")).join();
+    find(number).items().forEach(item -> assertTrue(item.content().isSealed(), item.name()));
+    assertInstanceOf(Outcome.Requested.class, some.publish("n", number, by("ann"), null).join());
+    for (String item : List.of("x", "deleted")) {
+      Bytes stored = Configs.find(ledger.local(), "n", item).data();
+      assertEquals("clear", secrets.open(ledger.local(), "n", item, stored).utf8());
+    }
+    assertNotNull(Rollouts.find(ledger.local(), "n", "canary"));
+  }
+
+  @Test
+  void aRejectedRequestIsStoredAsWithdrawnForOlderMembers() {
+    long number = make(to("x", "1"));
+    requests.schedule("n", number, System.currentTimeMillis() + HOUR, by("ann")).join();
+    assertRefused(
+        Outcome.Reason.OWN_REQUEST, reviews.reject("n", number, 1, by("ann"), "no").join());
+    assertRefused(
+        Outcome.Reason.REQUEST_CHANGED, reviews.reject("n", number, 2, by("bob"), "no").join());
+    reviews.reject("n", number, 1, by("bob"), "no").join();
+    ChangeRequest rejected = find(number);
+    assertEquals("rejected", rejected.state());
+    assertEquals("withdrawn", rejected.node().attributes().get("ended"));
+    assertEquals(0, rejected.atMillis());
+    assertEquals(List.of("x"), List.copyOf(rejected.node().children().keySet()));
+    assertNull(rejected.items().get(0).content());
+  }
+
+  @Test
+  void aReviewerStopsAPublicationInFlight() {
+    demand(1);
+    long number = make(to("x", "1"));
+    ChangeRequests late = new ChangeRequests(slow);
+    approve(number, "bob");
+    inBetween.add(() -> reviews.unapprove("n", number, by("bob"), "").join());
+    assertRefused(Outcome.Reason.REVIEW_NEEDED, late.publish("n", number, by("ann"), null).join());
+    approve(number, "bob");
+    inBetween.add(() -> reviews.reject("n", number, 1, by("eve"), "no").join());
+    assertRefused(Outcome.Reason.REQUEST_ENDED, late.publish("n", number, by("ann"), null).join());
+    assertNull(read("x"));
+  }
+
+  @Test
+  void concurrentCommentsSurviveEditsAndPublication() {
+    long number = make(to("x", "1"));
+    inBetween.add(() -> reviews.comment("n", number, by("bob"), "two\nlines").join());
+    new ChangeReviews(new ChangeRequests(slow)).comment("n", number, by("eve"), "größer").join();
+    requests.revise("n", number, List.of(to("x", "2")), by("ann"), ANN).join();
+    reviews.approve("n", number, 2, by("bob"), "fine").join();
+    assertInstanceOf(Outcome.Requested.class, publish(number));
+    assertEquals(
+        List.of("bob 1 two\nlines", "eve 1 größer", "bob 2 fine"),
+        find(number).comments().stream()
+            .map(each -> each.by() + " " + each.version() + " " + each.message())
+            .toList());
+  }
+
+  @Test
+  void theCommentLimitDoesNotBlockReviewers() {
+    long number = make(to("x", "1"));
+    approve(number, "bob");
+    String half = "x".repeat(ReviewComment.TOTAL_BYTES_MAX / 2);
+    reviews.comment("n", number, by("ann"), half).join();
+    CompletableFuture<Outcome> tooMuch = reviews.comment("n", number, by("ann"), half);
+    assertInstanceOf(
+        LimitExceededException.class,
+        assertThrows(CompletionException.class, tooMuch::join).getCause());
+    reviews.unapprove("n", number, by("bob"), half).join();
+    assertEquals(Map.of(), find(number).approvals());
+    reviews.reject("n", number, 1, by("bob"), half).join();
+    assertEquals(
+        List.of("comment", "reject"),
+        find(number).comments().stream().map(ReviewComment::action).toList());
   }
 
   @Test

@@ -79,7 +79,7 @@ class RequestedRolloutsTest {
     Outcome made = make("x", MetadataChange.NONE);
     long number = assertInstanceOf(Outcome.Requested.class, made, made::toString).number();
     assertRefused(Outcome.Reason.REVIEW_NEEDED, publish(number));
-    requests.approve("n", number, 1, new Actor("bob", any -> {})).join();
+    new ChangeReviews(requests).approve("n", number, 1, new Actor("bob", any -> {}), "").join();
     assertInstanceOf(Outcome.Requested.class, publish(number));
   }
 

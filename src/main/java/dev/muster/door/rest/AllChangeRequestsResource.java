@@ -36,10 +36,10 @@ public class AllChangeRequestsResource {
     this.lists = lists;
   }
 
-  /** A request, and the namespace that it is of. */
+  /** A request with its namespace. */
   public record NamespacedRequest(String namespace, RequestLine request) {}
 
-  /** A page of them. */
+  /** A page of requests. */
   public record AllRequestsPage(List<NamespacedRequest> requests, @Nullable String next) {}
 
   @GET
@@ -57,11 +57,11 @@ public class AllChangeRequestsResource {
   @Parameter(
       name = MISSED,
       in = ParameterIn.QUERY,
-      description = "Only those that could not be published at their time, and wait for a decision",
+      description = "Only requests whose scheduled publication failed",
       schema = @Schema(type = SchemaType.BOOLEAN))
   @APIResponse(
       responseCode = "200",
-      description = "A page",
+      description = "A page of change requests",
       content = @Content(schema = @Schema(implementation = AllRequestsPage.class)))
   public Uni<Answer> list(@Context RoutingContext context) {
     Query query = Query.of(context, PARAMETERS);

@@ -145,6 +145,7 @@ final class ApiAnswers {
           AuditResource.CheckedJournal.class,
           AuditResource.CheckedJournals.class,
           BarriersResource.BarrierPage.class,
+          ChangeRequestResource.RequestComment.class,
           ChangeRequestResource.RequestShown.class,
           ChangeRequestResource.RequestedItem.class,
           ChangeRequestsResource.Approval.class,

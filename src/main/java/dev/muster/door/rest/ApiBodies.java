@@ -164,6 +164,7 @@ final class ApiBodies {
         .requires("changes")
         .has("changes", list(ref("WantedItem"), ConfigLimits.REQUEST_ITEMS_MAX).minItems(1));
     new Body(components, "WantedItem").requires("item");
+    new Body(components, "PropertyChange").requires("key");
     new Body(components, "PlannedRollout").requires("steps");
     new Body(components, "HistoryBody")
         .has("releasesMax", whole(1, ConfigLimits.RELEASES_KEPT_MAX))

@@ -119,7 +119,7 @@ final class AuditRules {
     return recorded(
         "change-request."
             + switch (action) {
-              case "approve", "rebase" -> action;
+              case "approve", "unapprove", "reject", "comment", "rebase" -> action;
               default ->
                   isOn(query, ChangeRequestResource.FORCE)
                       ? "force-publish"

@@ -14,21 +14,22 @@ import dev.muster.selector.SelectorException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What items shall become. */
+/** The changes of a new or edited change request. */
 public record ChangeRequestBody(@Nullable List<@Nullable WantedItem> changes) {
 
   /**
-   * What an item shall become.
+   * A change to one item: exactly one of content, contentBase64, property and delete. Omitted
+   * metadata keeps its value.
    *
-   * @param contentType as of a PUT: absent for what the name stands for
-   * @param content what it shall hold; or so, in base64, bytes that are no text
-   * @param delete instead of a content
-   * @param owner as of a PUT, as are description, labels and secret: what is absent stays
-   * @param base the revision that the content was made from; absent for the newest
-   * @param rollout by which clients are given the content; absent if all are at once
+   * @param contentType derived from the item name if omitted
+   * @param base the revision that the change is based on; the current one if omitted
+   * @param rollout omitted to publish to all clients at once
    */
   public record WantedItem(
       @Nullable String item,
@@ -41,14 +42,49 @@ public record ChangeRequestBody(@Nullable List<@Nullable WantedItem> changes) {
       @Nullable Map<String, String> labels,
       @Nullable Boolean secret,
       @Nullable Long base,
-      @Nullable PlannedRollout rollout) {}
+      @Nullable PlannedRollout rollout,
+      @Nullable PropertyChange property) {}
 
   /**
-   * How a content comes to all clients, as of a {@code PUT} of a rollout.
+   * Sets or deletes one property of an existing item, preserving the rest of its text.
    *
-   * @param steps such as {@code 5:10m,25:1h,100}; the last is for all
-   * @param where a selector of those who are given it before; absent for all
-   * @param failures how many clients may fail; absent for none
+   * @param line a line of the document to edit in a multi-document file
+   */
+  public record PropertyChange(
+      @Nullable String key,
+      @Nullable String value,
+      @Nullable Boolean delete,
+      @Nullable Integer line) {
+
+    private ChangeRequests.PropertyEdit edit(String field, boolean mayReveal) {
+      if (key == null || key.isEmpty() || key.length() > ConfigLimits.PROPERTY_KEY_CHARS_MAX) {
+        throw Bodies.invalid(
+            field + ".key",
+            "must have 1 to " + ConfigLimits.PROPERTY_KEY_CHARS_MAX + " characters");
+      }
+      if (Boolean.TRUE.equals(delete) == (value != null)) {
+        throw Bodies.invalid(field, "needs either 'value' or 'delete': true");
+      }
+      if (line != null && line < 1) {
+        throw Bodies.invalid(field + ".line", "must be at least 1");
+      }
+      if (value != null) {
+        Limits.atMost(
+            "property.value",
+            Bytes.utf8(value).length(),
+            ConfigLimits.PROPERTY_VALUE_BYTES_MAX,
+            "bytes");
+      }
+      return new ChangeRequests.PropertyEdit(key, value, line == null ? 0 : line, mayReveal);
+    }
+  }
+
+  /**
+   * The rollout that publishing starts.
+   *
+   * @param steps such as {@code 5:10m,25:1h,100}; must end with 100
+   * @param where a label selector for the canary clients
+   * @param failures how many client failures are tolerated; 0 if omitted
    */
   public record PlannedRollout(
       @Nullable String steps, @Nullable String where, @Nullable Integer failures) {
@@ -65,8 +101,8 @@ public record ChangeRequestBody(@Nullable List<@Nullable WantedItem> changes) {
     private RolloutPlan plan(String field) {
       RolloutSteps parsed = steps(field);
       if (!parsed.endsWithAll()) {
-        // Who has approved it has approved all that follows.
-        throw Bodies.invalid(field + ".steps", "has to end with 100, as in 5:10m,25:1h,100");
+        // The approval covers every step up to the final promotion.
+        throw Bodies.invalid(field + ".steps", "must end with 100, for example 5:10m,25:1h,100");
       }
       return RolloutPlan.of(parsed, where(field), failures == null ? 0 : failures);
     }
@@ -77,7 +113,7 @@ public record ChangeRequestBody(@Nullable List<@Nullable WantedItem> changes) {
       } catch (LimitExceededException outOfBounds) {
         throw outOfBounds;
       } catch (IllegalArgumentException malformed) {
-        throw Bodies.invalid(field + ".steps", "cannot be read: " + malformed.getMessage());
+        throw Bodies.invalid(field + ".steps", "is invalid: " + malformed.getMessage());
       }
     }
 
@@ -85,35 +121,37 @@ public record ChangeRequestBody(@Nullable List<@Nullable WantedItem> changes) {
       try {
         return where == null ? Selector.all() : Selector.parse(where);
       } catch (SelectorException malformed) {
-        throw Bodies.invalid(field + ".where", "is no selector: " + malformed.getMessage());
+        throw Bodies.invalid(
+            field + ".where", "is not a valid selector: " + malformed.getMessage());
       }
     }
   }
 
   /**
-   * The changes.
+   * Returns the changes, without validating their contents.
    *
-   * @throws Problem if they are not well-formed; their contents are not looked at
+   * @param mayReveal whether the caller may decrypt an item
+   * @throws Problem if the body is malformed
    */
-  List<ChangeRequests.Wish> wishes() {
+  List<ChangeRequests.Wish> wishes(Predicate<String> mayReveal) {
     if (changes == null || changes.isEmpty()) {
-      throw new Problem(Code.MISSING_FIELD, "'changes' is needed: a list of items")
+      throw new Problem(Code.MISSING_FIELD, "Field 'changes' must list at least one item.")
           .with("field", ItemChanges.FIELD);
     }
     Limits.atMost("request.items", changes.size(), ConfigLimits.REQUEST_ITEMS_MAX, "items");
-    List<ChangeRequests.Wish> wishes =
-        ItemChanges.read(changes, WantedItem::item, ChangeRequestBody::wish);
-    long bytes = 0;
-    for (ChangeRequests.Wish wish : wishes) {
-      bytes += wish.content() == null ? 0 : wish.content().data().length();
-    }
-    Limits.atMost("request.bytes", bytes, ConfigLimits.REQUEST_BYTES_MAX, "bytes");
-    return wishes;
-  }
-
-  private static ChangeRequests.Wish wish(WantedItem change, String item, String field) {
-    return new ChangeRequests.Wish(
-        item, content(item, change, field), metadata(change), change.base, plan(change, field));
+    return ItemChanges.read(
+        changes,
+        WantedItem::item,
+        (change, item, field) ->
+            new ChangeRequests.Wish(
+                item,
+                content(item, change, field),
+                metadata(change),
+                change.base,
+                plan(change, field),
+                change.property == null
+                    ? null
+                    : change.property.edit(field + ".property", mayReveal.test(item))));
   }
 
   private static @Nullable Content content(String item, WantedItem change, String field) {
@@ -122,8 +160,13 @@ public record ChangeRequestBody(@Nullable List<@Nullable WantedItem> changes) {
             ? Bytes.utf8(change.content)
             : change.contentBase64 != null ? bytes(change.contentBase64, field) : null;
     boolean delete = change.delete != null && change.delete;
-    if (delete == (data != null) || (change.content != null && change.contentBase64 != null)) {
-      throw Bodies.invalid(field, "needs one of 'content', 'contentBase64' and 'delete': true");
+    long given =
+        Stream.of(change.content, change.contentBase64, change.property)
+            .filter(Objects::nonNull)
+            .count();
+    if (given != (delete ? 0 : 1)) {
+      throw Bodies.invalid(
+          field, "needs exactly one of 'content', 'contentBase64', 'property' and 'delete': true");
     }
     return data == null ? null : ItemChanges.content(item, change.contentType, data);
   }
@@ -141,7 +184,7 @@ public record ChangeRequestBody(@Nullable List<@Nullable WantedItem> changes) {
       return null;
     }
     if (change.delete != null && change.delete) {
-      throw Bodies.invalid(field + ".rollout", "is of a content: what is deleted is so for all");
+      throw Bodies.invalid(field + ".rollout", "cannot be combined with 'delete'");
     }
     return change.rollout.plan(field + ".rollout");
   }

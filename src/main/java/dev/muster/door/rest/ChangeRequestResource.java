@@ -1,17 +1,17 @@
 package dev.muster.door.rest;
 
-import dev.muster.access.Identity;
-import dev.muster.access.TreeAddresses;
 import dev.muster.access.Verb;
 import dev.muster.audit.Act;
 import dev.muster.config.ChangeRequest;
 import dev.muster.config.ChangeRequests;
 import dev.muster.config.ChangeRequests.Actor;
+import dev.muster.config.ChangeReviews;
 import dev.muster.config.Configs;
 import dev.muster.config.ContentDiff;
 import dev.muster.config.ItemMetadata;
 import dev.muster.config.Outcome;
 import dev.muster.config.Publication;
+import dev.muster.config.ReviewComment;
 import dev.muster.core.Node;
 import dev.muster.core.State;
 import dev.muster.door.rest.ChangeRequestBody.PlannedRollout;
@@ -29,6 +29,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,14 +48,14 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** A change request: what it would change, and what becomes of it. */
+/** Reads, edits, reviews, publishes and withdraws one change request. */
 @Path("/api/v1/namespaces/{namespace}/change-requests/{number}")
 @Tag(name = "Change requests")
 @Produces(MediaType.APPLICATION_JSON)
 public class ChangeRequestResource {
   static final String ACTION = "action";
   static final String FORCE = "force";
-  private static final String VERSION = "version";
+  static final String VERSION = "version";
   static final String AT = "at";
   private static final int NUMBER = 5;
   private static final int CONTEXT_LINES = 3;
@@ -64,33 +65,31 @@ public class ChangeRequestResource {
   private static final Set<String> POST_PARAMETERS =
       Query.names(Set.of(ACTION, FORCE, VERSION, AT), ConfigProblems.WRITE_PARAMETERS);
 
-  /** Before the name that somebody says where nobody is asked to prove it. */
-  private static final String SAID = "said:";
-
   private final ChangeRequests requests;
+  private final ChangeReviews reviews;
   private final Reads reads;
-  private final Admission admission;
+  private final ChangeRequestAccess access;
 
-  ChangeRequestResource(ChangeRequests requests, Reads reads, Admission admission) {
+  ChangeRequestResource(
+      ChangeRequests requests, ChangeReviews reviews, Reads reads, ChangeRequestAccess access) {
     this.requests = requests;
+    this.reviews = reviews;
     this.reads = reads;
-    this.admission = admission;
+    this.access = access;
   }
 
   /**
-   * What an item would be.
+   * The proposed state of one item.
    *
-   * @param content absent if it would be deleted, or is no text
-   * @param secret whether it is kept as one: nobody is shown its content here
-   * @param owner as it would be, as are description and labels
-   * @param differs what would be another beside the content: {@code type}, {@code owner}, {@code
-   *     description}, {@code labels}
-   * @param rollout by which clients would be given it; absent if all would be at once
-   * @param base the revision that the change was made from
-   * @param moved whether the item has changed since: the request needs a rebase
-   * @param unified what differs from what the item is now; absent if one of them is no text
-   * @param problem why it could not be published now
-   * @param problems where the content is wrong
+   * @param content absent for a deletion, a secret or binary content
+   * @param secret whether the content is hidden because it or the item is secret
+   * @param differs the metadata that changes: {@code type}, {@code owner}, {@code description},
+   *     {@code labels}
+   * @param base the revision that the change is based on
+   * @param moved whether the item has changed since, so that the request needs a rebase
+   * @param unified the diff against the current item; absent for secret or binary content
+   * @param problem why the item cannot be published now
+   * @param problems the validation errors in the content
    */
   public record RequestedItem(
       String item,
@@ -111,52 +110,35 @@ public class ChangeRequestResource {
       List<Fault> problems) {}
 
   /**
-   * A request.
+   * A request with its changes and comments.
    *
-   * @param blocked the code of what it would be refused with if it were published now; absent if it
-   *     would not, or has ended
-   * @param why the same for people
+   * @param blocked the error code that publishing it now would return
+   * @param why the message of that error
    */
   public record RequestShown(
       String namespace,
       RequestLine request,
       List<RequestedItem> changes,
+      List<RequestComment> comments,
       @Nullable String blocked,
       @Nullable String why) {}
 
-  // ---- whose it is
-
-  /**
-   * The name that somebody is known by. A node that lets in everybody knows nobody: there it is
-   * what they say, and marked as that.
-   */
-  static String name(RoutingContext context, Query query) {
-    Identity who = Admission.of(context);
-    return who == Identity.ANYONE ? SAID + query.text(ConfigProblems.AUTHOR, "") : who.name();
-  }
-
-  static void demand(
-      Admission admission, RoutingContext context, Verb verb, String namespace, String item) {
-    // What is no path is refused as such.
-    admission.demand(context, verb, TreeAddresses.of(Configs.path(namespace, item).segments()));
-  }
-
-  private Actor actor(RoutingContext context, Query query, Verb verb, String namespace) {
-    long version = query.number(VERSION, 0, 1, Long.MAX_VALUE);
-    return new Actor(
-        name(context, query),
-        request -> {
-          request.items().forEach(item -> demand(admission, context, verb, namespace, item.name()));
-          if (version != 0 && version != request.version()) {
-            throw ConfigProblems.of(request.isNot(version));
-          }
-        });
+  /** See {@link ReviewComment}. */
+  public record RequestComment(String by, String at, long version, String action, String message) {
+    static RequestComment of(ReviewComment comment) {
+      return new RequestComment(
+          comment.by(),
+          Instant.ofEpochMilli(comment.atMillis()).toString(),
+          comment.version(),
+          comment.action(),
+          comment.message());
+    }
   }
 
   private static long number(RoutingContext context) {
     long number = Numbers.whole(RequestPath.of(context).segment(NUMBER));
     if (number < 1) {
-      throw new Problem(Code.INVALID_NAME, "a change request is named by its number");
+      throw new Problem(Code.INVALID_NAME, "A change request number must be a positive integer.");
     }
     return number;
   }
@@ -166,8 +148,8 @@ public class ChangeRequestResource {
   @GET
   @Operation(
       operationId = "getChangeRequest",
-      summary = "Shows a change request: what it would change, and whether it could be published",
-      description = "Needs `read` on each item.")
+      summary = "Returns a change request with its diffs, comments and status",
+      description = "Requires `read` permission on each item. Never returns secret content.")
   @APIResponse(
       responseCode = "200",
       description = "The request",
@@ -184,10 +166,11 @@ public class ChangeRequestResource {
               ChangeRequest request = ChangeRequest.find(state, namespace, number);
               if (request == null) {
                 throw new Problem(
-                        Code.UNKNOWN_CHANGE_REQUEST, "there is no change request " + number)
+                        Code.UNKNOWN_CHANGE_REQUEST,
+                        "Change request " + number + " does not exist.")
                     .at(state);
               }
-              actor(context, query, Verb.READ, namespace).permitted().accept(request);
+              access.actor(context, query, namespace, Verb.READ).permitted().accept(request);
               return Workers.run(
                   true, () -> Answer.of(200, state).withJson(shown(state, namespace, request)));
             });
@@ -203,6 +186,7 @@ public class ChangeRequestResource {
         namespace,
         RequestLine.of(request),
         request.items().stream().map(item -> shown(state, namespace, item, open)).toList(),
+        request.comments().stream().map(RequestComment::of).toList(),
         fault == null ? null : ConfigProblems.of(fault).code().text(),
         fault == null ? null : fault.detail());
   }
@@ -210,7 +194,7 @@ public class ChangeRequestResource {
   private RequestedItem shown(
       State state, String namespace, ChangeRequest.Item item, boolean open) {
     var content = item.content();
-    boolean secret = content != null && content.isSealed();
+    boolean secret = (content != null && content.isSealed()) || item.becameSecret(state, namespace);
     Payload payload = content == null || secret ? Payload.NONE : Payload.of(content.data());
     Outcome.Refused fault = open ? requests.fault(state, namespace, item) : null;
     return new RequestedItem(
@@ -227,7 +211,7 @@ public class ChangeRequestResource {
         PlannedRollout.of(item.plan()),
         item.base(),
         open && item.moved(state, namespace),
-        open ? unified(state, namespace, item) : null,
+        open && !secret ? unified(state, namespace, item) : null,
         fault == null ? null : fault.detail(),
         Fault.allOf(fault));
   }
@@ -254,11 +238,10 @@ public class ChangeRequestResource {
   private static @Nullable String unified(State state, String namespace, ChangeRequest.Item item) {
     Node present = Configs.find(state, namespace, item.name());
     var before = present == null ? null : dev.muster.config.Content.of(present);
-    var after = item.content();
-    if ((before != null && before.isSealed()) || (after != null && after.isSealed())) {
+    if (before != null && before.isSealed()) {
       return null;
     }
-    TextDiff lines = ContentDiff.lines(before, after);
+    TextDiff lines = ContentDiff.lines(before, item.content());
     return lines == null
         ? null
         : lines.unified(
@@ -272,12 +255,12 @@ public class ChangeRequestResource {
   @PUT
   @Operation(
       operationId = "replaceChangeRequest",
-      summary = "Gives a change request other contents: a new version, which nobody has approved",
-      description = "Needs `publish` on each item, of before and now.")
+      summary = "Replaces the changes of a change request and resets its approvals",
+      description = "Requires `publish` permission on each old and new item.")
   @Parameter(
       name = VERSION,
       in = ParameterIn.QUERY,
-      description = "That the request must have",
+      description = "The expected version of the request",
       schema = @Schema(type = SchemaType.INTEGER, format = "int64", minimum = "1"))
   @RequestBody(
       required = true,
@@ -287,21 +270,18 @@ public class ChangeRequestResource {
               schema = @Schema(implementation = ChangeRequestBody.class)))
   @APIResponse(
       responseCode = "200",
-      description = "It has another version",
+      description = "The new version was stored",
       content = @Content(schema = @Schema(implementation = RequestWritten.class)))
   public Uni<Answer> replace(@Context RoutingContext context) {
     String namespace = ConfigProblems.namespace(RequestPath.of(context));
     long number = number(context);
     Query query = Query.of(context, PUT_PARAMETERS);
     Publication publication = ConfigProblems.publication(context, query);
-    Actor actor = actor(context, query, Verb.PUBLISH, namespace);
+    Actor actor = access.actor(context, query, namespace, Verb.PUBLISH);
     return Bodies.json(context, ChangeRequestBody.class, RestLimits.REQUEST_BODY_BYTES_MAX)
         .flatMap(
             body -> {
-              List<ChangeRequests.Wish> wishes = body.wishes();
-              for (ChangeRequests.Wish wish : wishes) {
-                demand(admission, context, Verb.PUBLISH, namespace, wish.item());
-              }
+              List<ChangeRequests.Wish> wishes = access.authorizedChanges(context, namespace, body);
               return written(
                   namespace, () -> requests.revise(namespace, number, wishes, actor, publication));
             });
@@ -310,11 +290,12 @@ public class ChangeRequestResource {
   @POST
   @Operation(
       operationId = "advanceChangeRequest",
-      summary = "Approves a change request, rebases it, or publishes it now or at a time",
+      summary = "Reviews, rebases, publishes or schedules a change request",
       description =
-          "`approve` needs the verb `approve` on each item, and the `version` that was looked at."
-              + " `rebase` and `publish` need `publish` on each. With `force=true`, `publish` does"
-              + " so in a frozen namespace.")
+          "`approve`, `unapprove` and `reject` require `approve` permission on each item; `rebase`"
+              + " and `publish` require `publish`; `comment` requires either. `reject` and `comment`"
+              + " need a `message`. `publish` with `force=true` overrides a freeze and requires"
+              + " `admin` on the namespace.")
   @Parameter(
       name = ACTION,
       in = ParameterIn.QUERY,
@@ -322,52 +303,72 @@ public class ChangeRequestResource {
       schema =
           @Schema(
               type = SchemaType.STRING,
-              enumeration = {"approve", "rebase", "publish"}))
+              enumeration = {"approve", "unapprove", "reject", "comment", "rebase", "publish"}))
   @Parameter(
       name = VERSION,
       in = ParameterIn.QUERY,
-      description = "That the request must have. Who approves it has to say it",
+      description = "The expected version of the request. Required for `approve` and `reject`",
       schema = @Schema(type = SchemaType.INTEGER, format = "int64", minimum = "1"))
   @Parameter(
       name = AT,
       in = ParameterIn.QUERY,
-      description = "When to publish it, as in `2027-01-31T06:00:00Z`; at once if absent",
+      description = "Schedules the publication, for example `2027-01-31T06:00:00Z`",
       schema = @Schema(type = SchemaType.STRING, format = "date-time"))
   @Parameter(name = FORCE, in = ParameterIn.QUERY, schema = @Schema(type = SchemaType.BOOLEAN))
   @APIResponse(
       responseCode = "200",
-      description = "It is done, or will be at that time",
+      description = "The action was performed or scheduled",
       content = @Content(schema = @Schema(implementation = RequestWritten.class)))
   public Uni<Answer> advance(@Context RoutingContext context) {
     String namespace = ConfigProblems.namespace(RequestPath.of(context));
     long number = number(context);
     Query query = Query.of(context, POST_PARAMETERS);
-    return switch (query.text(ACTION, "")) {
-      case "approve" -> approve(context, query, namespace, number);
+    String action = query.text(ACTION, "");
+    return switch (action) {
+      case "approve", "unapprove", "reject", "comment" ->
+          review(context, query, namespace, number, action);
       case "rebase" -> {
-        Actor actor = actor(context, query, Verb.PUBLISH, namespace);
+        Actor actor = access.actor(context, query, namespace, Verb.PUBLISH);
         yield written(namespace, () -> requests.rebase(namespace, number, actor));
       }
       case "publish" -> publish(context, query, namespace, number);
-      default -> throw Query.invalid(ACTION, "is approve, rebase or publish");
+      default ->
+          throw Query.invalid(
+              ACTION, "must be approve, unapprove, reject, comment, rebase or publish");
     };
   }
 
-  private Uni<Answer> approve(RoutingContext context, Query query, String namespace, long number) {
-    if (query.text(VERSION) == null) {
-      throw Query.invalid(VERSION, "is missing: that of the request that you have looked at");
-    }
+  private Uni<Answer> review(
+      RoutingContext context, Query query, String namespace, long number, String action) {
     long version = query.number(VERSION, 0, 1, Long.MAX_VALUE);
-    Actor actor = actor(context, query, Verb.APPROVE, namespace);
-    if (actor.name().equals(SAID)) {
-      throw Query.invalid(ConfigProblems.AUTHOR, "is missing: who approves it");
+    if (version == 0 && (action.equals("approve") || action.equals("reject"))) {
+      throw Query.invalid(VERSION, "is required: the version of the request that you reviewed");
     }
-    var unused = // for the audit trail
-        act(context, query, "approve", namespace, number, Map.of(VERSION, Long.toString(version)));
-    return written(namespace, () -> requests.approve(namespace, number, version, actor));
+    String message = ConfigProblems.publication(context, query).message();
+    if (message.isBlank() && (action.equals("comment") || action.equals("reject"))) {
+      throw Query.invalid(ConfigProblems.MESSAGE, "is required to " + action);
+    }
+    Actor actor =
+        action.equals("comment")
+            ? access.actor(context, query, namespace, Verb.APPROVE, Verb.PUBLISH)
+            : access.actor(context, query, namespace, Verb.APPROVE);
+    if (actor.name().equals(ChangeRequestAccess.UNVERIFIED)) {
+      throw Query.invalid(ConfigProblems.AUTHOR, "is required when you are not authenticated");
+    }
+    Map<String, String> facts = version == 0 ? Map.of() : Map.of(VERSION, Long.toString(version));
+    var unused = audit(context, query, action, namespace, number, facts);
+    return written(
+        namespace,
+        () ->
+            switch (action) {
+              case "approve" -> reviews.approve(namespace, number, version, actor, message);
+              case "unapprove" -> reviews.unapprove(namespace, number, actor, message);
+              case "reject" -> reviews.reject(namespace, number, version, actor, message);
+              default -> reviews.comment(namespace, number, actor, message);
+            });
   }
 
-  static Act act(
+  static Act audit(
       RoutingContext context,
       Query query,
       String what,
@@ -384,20 +385,19 @@ public class ChangeRequestResource {
   }
 
   private Uni<Answer> publish(RoutingContext context, Query query, String namespace, long number) {
-    Actor actor = actor(context, query, Verb.PUBLISH, namespace);
+    Actor actor = access.actor(context, query, namespace, Verb.PUBLISH);
     String at = query.text(AT);
     if (at != null) {
       if (query.flag(FORCE)) {
-        throw Query.invalid(FORCE, "is for what cannot wait: it goes without 'at'");
+        throw Query.invalid(FORCE, "cannot be combined with 'at'");
       }
       long atMillis = ahead(query);
-      var unused = // for the audit trail
-          act(context, query, "schedule", namespace, number, Map.of(AT, at));
+      var unused = audit(context, query, "schedule", namespace, number, Map.of(AT, at));
       return written(namespace, () -> requests.schedule(namespace, number, atMillis, actor));
     }
     Act act =
         query.flag(FORCE)
-            ? act(context, query, "force-publish", namespace, number, Map.of())
+            ? audit(context, query, "force-publish", namespace, number, Map.of())
             : null;
     return written(namespace, () -> requests.publish(namespace, number, actor, act));
   }
@@ -406,27 +406,27 @@ public class ChangeRequestResource {
     long now = System.currentTimeMillis();
     long millis = query.millis(AT);
     if (millis <= now || millis >= now + TimeUnit.DAYS.toMillis(AHEAD_DAYS_MAX)) {
-      throw Query.invalid(AT, "is a time to come, within the next year");
+      throw Query.invalid(AT, "must be in the future, at most one year ahead");
     }
     return millis;
   }
 
   @DELETE
-  @Operation(operationId = "withdrawChangeRequest", summary = "Ends a change request unpublished")
+  @Operation(operationId = "withdrawChangeRequest", summary = "Withdraws a change request")
   @Parameter(
       name = VERSION,
       in = ParameterIn.QUERY,
-      description = "That the request must have",
+      description = "The expected version of the request",
       schema = @Schema(type = SchemaType.INTEGER, format = "int64", minimum = "1"))
   @APIResponse(
       responseCode = "200",
-      description = "It is over",
+      description = "The change request was withdrawn",
       content = @Content(schema = @Schema(implementation = RequestWritten.class)))
   public Uni<Answer> withdraw(@Context RoutingContext context) {
     String namespace = ConfigProblems.namespace(RequestPath.of(context));
     long number = number(context);
     Query query = Query.of(context, PUT_PARAMETERS);
-    Actor actor = actor(context, query, Verb.PUBLISH, namespace);
+    Actor actor = access.actor(context, query, namespace, Verb.PUBLISH);
     return written(namespace, () -> requests.withdraw(namespace, number, actor));
   }
 

@@ -29,13 +29,13 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** The change requests of a namespace, and new ones. */
+/** Lists and creates the change requests of a namespace. */
 @Path("/api/v1/namespaces/{namespace}/change-requests")
 @Tag(name = "Change requests")
 @Produces(MediaType.APPLICATION_JSON)
 public class ChangeRequestsResource {
   static final String OPEN = "open";
-  static final String OPEN_DESCRIPTION = "Only those that are neither published nor withdrawn";
+  static final String OPEN_DESCRIPTION = "Only open and scheduled requests";
 
   private static final String BEFORE = "before";
   private static final Set<String> LIST_PARAMETERS =
@@ -43,25 +43,25 @@ public class ChangeRequestsResource {
 
   private final ChangeRequests requests;
   private final LongPolls polls;
-  private final Admission admission;
+  private final ChangeRequestAccess access;
 
-  ChangeRequestsResource(ChangeRequests requests, LongPolls polls, Admission admission) {
+  ChangeRequestsResource(ChangeRequests requests, LongPolls polls, ChangeRequestAccess access) {
     this.requests = requests;
     this.polls = polls;
-    this.admission = admission;
+    this.access = access;
   }
 
-  /** An approval of the version that the request has. */
+  /** An approval of the current version. */
   public record Approval(String by, String at) {}
 
   /**
-   * A request, without the contents.
+   * A request without its contents.
    *
-   * @param state {@code open}, {@code scheduled}, {@code published} or {@code withdrawn}
-   * @param version to be named by who approves it
-   * @param makers who have made its versions, and do not approve it
-   * @param at when it is to be published
-   * @param missed why it was not published when it was to be
+   * @param state see {@link ChangeRequest#state}
+   * @param version the version to pass when approving or rejecting
+   * @param makers the identities that created or edited it, which cannot review it
+   * @param at the scheduled publication time
+   * @param missed why the scheduled publication failed
    */
   public record RequestLine(
       long number,
@@ -105,14 +105,14 @@ public class ChangeRequestsResource {
   public record RequestPage(
       String namespace, List<RequestLine> requests, @Nullable Long next, long revision) {}
 
-  /** What became of a write. */
+  /** The result of a write. */
   public record RequestWritten(String namespace, long number, long revision) {}
 
   @GET
   @Operation(
       operationId = "listChangeRequests",
       summary = "Lists change requests, newest first; long-polls",
-      description = "`next` is the `before` of the next page.")
+      description = "Pass `next` as `before` to get the next page.")
   @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
   @Parameter(
       name = OPEN,
@@ -126,7 +126,7 @@ public class ChangeRequestsResource {
       schema = @Schema(type = SchemaType.INTEGER, format = "int64", minimum = "1"))
   @APIResponse(
       responseCode = "200",
-      description = "A page",
+      description = "A page of change requests",
       content = @Content(schema = @Schema(implementation = RequestPage.class)))
   public Uni<Answer> list(@Context RoutingContext context) {
     String namespace = ConfigProblems.namespace(RequestPath.of(context));
@@ -162,8 +162,10 @@ public class ChangeRequestsResource {
   @POST
   @Operation(
       operationId = "createChangeRequest",
-      summary = "Asks for changes of several items, which others approve before they are published",
-      description = "All is checked as if it were published now. Needs `publish` on each item.")
+      summary = "Creates a change request for one or more items",
+      description =
+          "Validates the contents as publishing would. Requires `publish` permission on each item."
+              + " A `property` edit also requires `read`, and `reveal` if the item is secret.")
   @RequestBody(
       required = true,
       content =
@@ -172,18 +174,17 @@ public class ChangeRequestsResource {
               schema = @Schema(implementation = ChangeRequestBody.class)))
   @APIResponse(
       responseCode = "201",
-      description = "It is there",
+      description = "The change request was created",
       content = @Content(schema = @Schema(implementation = RequestWritten.class)))
   public Uni<Answer> create(@Context RoutingContext context) {
     String namespace = ConfigProblems.namespace(RequestPath.of(context));
     Query query = Query.of(context, ConfigProblems.WRITE_PARAMETERS);
     Publication publication = ConfigProblems.publication(context, query);
-    String by = ChangeRequestResource.name(context, query);
+    String by = ChangeRequestAccess.callerName(context, query);
     return Bodies.json(context, ChangeRequestBody.class, RestLimits.REQUEST_BODY_BYTES_MAX)
         .flatMap(
             body -> {
-              List<ChangeRequests.Wish> wishes = body.wishes();
-              wishes.forEach(wish -> demand(context, namespace, wish));
+              List<ChangeRequests.Wish> wishes = access.authorizedChanges(context, namespace, body);
               return Uni.createFrom()
                   .completionStage(() -> requests.create(namespace, wishes, by, publication));
             })
@@ -191,16 +192,11 @@ public class ChangeRequestsResource {
             outcome -> {
               if (outcome instanceof Outcome.Requested made) {
                 var unused = // for the audit trail
-                    ChangeRequestResource.act(
+                    ChangeRequestResource.audit(
                         context, query, "create", namespace, made.number(), Map.of());
               }
               return written(201, namespace, outcome);
             });
-  }
-
-  private void demand(RoutingContext context, String namespace, ChangeRequests.Wish wish) {
-    ChangeRequestResource.demand(
-        admission, context, dev.muster.access.Verb.PUBLISH, namespace, wish.item());
   }
 
   static Answer written(int status, String namespace, Outcome outcome) {

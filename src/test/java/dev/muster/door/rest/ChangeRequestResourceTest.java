@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItems;
+import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -155,6 +156,108 @@ class ChangeRequestResourceTest {
   }
 
   @Test
+  void reviewersCommentWithdrawApprovalsAndReject() {
+    String request = request(ann, CHANGES);
+    String reader =
+        token(
+            "reader-" + namespace.substring(namespace.lastIndexOf('/') + 1), "lock", "/namespaces");
+    act(reader, request, "comment&message=hi").statusCode(403);
+    act(bob, request, "comment").statusCode(400).body("parameter", equalTo("message"));
+    act(bob, request, "comment&message=" + "x".repeat(2_049))
+        .body("limit", equalTo("release.message"));
+    act(bob, request, "comment&message=why").statusCode(200);
+    act(bob, request, "approve&version=1").statusCode(200);
+    act(ann, request, "comment&message=load").statusCode(200);
+    act(admin, request, "unapprove").statusCode(422).body("code", equalTo("inapplicable-change"));
+    as(ann).get(request).then().body("blocked", nullValue());
+    act(bob, request, "unapprove").statusCode(200);
+    act(ann, request, "publish").statusCode(409).body("code", equalTo("review-needed"));
+
+    act(ann, request, "reject&version=1&message=no")
+        .statusCode(403)
+        .body("verb", equalTo("approve"));
+    act(bob, request, "reject&message=no").statusCode(400).body("parameter", equalTo("version"));
+    act(bob, request, "reject&version=1").statusCode(400).body("parameter", equalTo("message"));
+    act(bob, request, "reject&version=1&message=no").statusCode(200);
+    act(admin, request, "publish&force=true").body("code", equalTo("change-request-ended"));
+    as(reader)
+        .get(request)
+        .then()
+        .body("request.state", equalTo("rejected"))
+        .body("comments.action", contains("comment", "comment", "reject"))
+        .body("comments.message", contains("why", "load", "no"));
+    as(bob).get(requests + "?open=true").then().body("requests", empty());
+    as(admin)
+        .get(Http.API + "/audit?subject=" + request.substring(Http.API.length() + 1))
+        .then()
+        .body(
+            "records.action",
+            hasItems(
+                "change-request.comment", "change-request.unapprove", "change-request.reject"));
+  }
+
+  private void publishDirectly(String item, String content) {
+    rule("{\"approvals\": 0}").statusCode(200);
+    as(admin).body(content).put(namespace + "/configs/" + item).then().statusCode(200);
+  }
+
+  @Test
+  void contentIsHiddenOnceItsItemIsSecret() {
+    String request = request(ann, CHANGES);
+    publishDirectly("web/limits.yaml?secret=true", "max: 7");
+    Runnable assertHidden =
+        () ->
+            as(admin)
+                .get(request)
+                .then()
+                .body("changes[0].secret", equalTo(true))
+                .body(not(containsString("max:")));
+    assertHidden.run();
+    as(admin).delete(namespace + "/configs/web/limits.yaml").then().statusCode(200);
+    assertHidden.run();
+    act(ann, request, "rebase").statusCode(200);
+    assertHidden.run();
+    act(ann, request, "publish").statusCode(200);
+    assertEquals("max: 2", read("web/limits.yaml"));
+    as(ann).get(namespace + "/configs/web/limits.yaml").then().statusCode(403);
+  }
+
+  private ValidatableResponse requestProperty(String token, String fields) {
+    String body = "{'changes': [{'item': 'web/limits.yaml', 'property': " + fields + "}]}";
+    return as(token)
+        .contentType(ContentType.JSON)
+        .body(body.replace('\'', '"'))
+        .post(requests)
+        .then();
+  }
+
+  @Test
+  void aPropertyEditPreservesTheRestOfTheItem() {
+    publishDirectly("web/limits.yaml", "min: 0\nmax: 1 # per user\n");
+    requestProperty(ann, "{'key': 'max', 'value': '2'}").statusCode(201);
+    as(ann)
+        .get(requests + "/1")
+        .then()
+        .body("changes[0].content", equalTo("min: 0\nmax: 2 # per user\n"));
+    requestProperty(ann, "{'key': 'min', 'delete': true}").statusCode(201);
+    as(ann).get(requests + "/2").then().body("changes[0].content", equalTo("max: 1 # per user\n"));
+
+    requestProperty(ann, "{'key': 'max'}").body("field", equalTo("changes[0].property"));
+    requestProperty(ann, "{'value': '2'}").body("field", equalTo("changes[0].property.key"));
+    requestProperty(ann, "{'key': 'max', 'value': '2'}, 'delete': true")
+        .body("field", equalTo("changes[0]"));
+    requestProperty(ann, "{'key': 'max', 'value': '2'}, 'base': 1")
+        .body("code", equalTo("base-moved"));
+
+    publishDirectly("web/limits.yaml?secret=true", "max: 7");
+    requestProperty(ann, "{'key': 'max', 'value': '8'}").statusCode(403);
+    requestProperty(admin, "{'key': 'max', 'value': '8'}").statusCode(201);
+    as(admin).get(requests + "/3").then().body("changes[0].secret", equalTo(true));
+    act(ann, requests + "/3", "publish").statusCode(200);
+    assertEquals("max: 8", read("web/limits.yaml"));
+  }
+
+  @Test
   void whoTurnsTheReviewOffIsFound() {
     rule("{\"approvals\": 0}").statusCode(200);
     as(admin)
@@ -210,7 +313,7 @@ class ChangeRequestResourceTest {
         .then()
         .statusCode(400)
         .body("field", equalTo("changes[0].rollout.steps"))
-        .body("detail", containsString("has to end with 100"));
+        .body("detail", containsString("must end with 100"));
     String request = request(ann, wanted.formatted("5:10m,100"));
     as(bob)
         .get(request)

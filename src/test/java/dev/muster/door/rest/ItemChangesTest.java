@@ -17,15 +17,16 @@ class ItemChangesTest {
         Arrays.stream(items)
             .map(
                 item ->
-                    new WantedItem(item, null, "1", null, null, null, null, null, null, null, null))
+                    new WantedItem(
+                        item, null, "1", null, null, null, null, null, null, null, null, null))
             .toList();
-    return () -> new ChangeRequestBody(changes).wishes();
+    return () -> new ChangeRequestBody(changes).wishes(item -> false);
   }
 
   private static Executable tried(String... items) {
     List<ItemChange> changes =
         Arrays.stream(items).map(item -> new ItemChange(item, null, "1", null)).toList();
-    return () -> new PreviewBody(changes).edits();
+    return () -> new PreviewBody(changes, null).edits();
   }
 
   private static void refused(Code code, Executable read) {
