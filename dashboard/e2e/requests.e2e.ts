@@ -30,7 +30,7 @@ async function write(visitor: Visitor, name: string, text: string): Promise<void
   await page.keyboard.press("Control+a");
   await page.keyboard.insertText(text);
   await page.keyboard.press("Control+s");
-  await page.getByText("Others have to approve it").waitFor();
+  await page.getByText("Review required. Add to").waitFor();
 }
 
 async function agree(page: Page, action: string): Promise<void> {
@@ -50,22 +50,22 @@ async function requestApproved(visitor: Visitor, name: string, text: string): Pr
 
 /** As somebody else than whoever looks at the request. */
 async function approve(page: Page): Promise<void> {
-  await page.getByText("It cannot be published yet").waitFor();
+  await page.getByText("Not ready to publish").waitFor();
   const number = /\d+$/.exec(page.url())?.[0];
   const query = "action=approve&version=1&author=bob";
   await stage.muster.call("POST", `namespaces/store/change-requests/${number}?${query}`);
-  await page.getByText(/approved by said:bob/).waitFor();
+  await page.getByText("approved by bob (unverified)").waitFor();
 }
 
 /** Has the request on the page published so many seconds from now. */
 async function schedule(page: Page, seconds: number): Promise<void> {
-  await page.getByRole("button", { name: /Publish at a time|Another time/ }).click();
+  await page.getByRole("button", { name: /Schedule|Reschedule/ }).click();
   const at = new Date(Date.now() + seconds * 1_000);
   const here = new Date(at.getTime() - at.getTimezoneOffset() * 60_000);
   // The field leaves out seconds that are none.
   const text = here.toISOString().slice(0, 19).replace(/:00$/, "");
-  await page.getByLabel("When").fill(text);
-  await agree(page, "Publish then");
+  await page.getByLabel("Publish at").fill(text);
+  await agree(page, "Schedule");
 }
 
 test("two items are changed together once somebody else has approved it", async () => {
@@ -79,8 +79,8 @@ test("two items are changed together once somebody else has approved it", async 
   await ann.page.getByRole("combobox", { name: "Change request" }).selectOption("1 · the sale");
   await agree(ann.page, "Request");
   await ann.page.getByText("+Sale!").waitFor();
-  await ann.page.getByText("It cannot be published yet").waitFor();
-  await ann.page.getByText("Others have to approve it, for you have made it").waitFor();
+  await ann.page.getByText("Not ready to publish").waitFor();
+  await ann.page.getByText("You cannot approve your own request").waitFor();
   expect(await ann.page.getByRole("button", { name: "Approve" }).count()).toBe(0);
   expect(await published("limits.yaml")).toContain("max: 5");
 
@@ -92,7 +92,7 @@ test("two items are changed together once somebody else has approved it", async 
   await bob.page.getByLabel("Your name").fill("bob");
   await agree(bob.page, "Approve");
 
-  await ann.page.getByText(/approved by said:bob/).waitFor();
+  await ann.page.getByText("approved by bob (unverified)").waitFor();
   await ann.inspect("request");
   await ann.page.getByRole("button", { name: "Publish", exact: true }).click();
   await ann.page.getByText("published", { exact: true }).waitFor();
@@ -112,13 +112,45 @@ test("a request whose item has changed is rebased, and one can be withdrawn", as
   await demand(0);
   await stage.muster.call("PUT", "namespaces/store/configs/limits.yaml", "max: 7\n");
   await demand(1);
-  await page.getByText("The item has changed since").waitFor();
+  await page.getByText("Rebase required").waitFor();
   await page.getByText("-max: 7").waitFor();
   await page.getByRole("button", { name: "Rebase" }).click();
-  await page.getByText("The item has changed since").waitFor({ state: "detached" });
+  await page.getByText("Rebase required").waitFor({ state: "detached" });
   await page.getByRole("button", { name: "Withdraw" }).click();
   await agree(page, "Withdraw");
   await page.getByText("withdrawn", { exact: true }).waitFor();
+  visitor.expectNoComplaints();
+});
+
+test("a reviewer comments, withdraws an approval and rejects", async () => {
+  const { number } = await stage.muster.call(
+    "POST",
+    "namespaces/store/change-requests?author=ann",
+    { changes: [{ item: "limits.yaml", content: "max: 99" }] },
+  );
+  const visitor = await stage.visitor();
+  const { page } = visitor;
+  const review = async (action: string, message: string) => {
+    await page.getByRole("button", { name: action, exact: true }).click();
+    await page.getByRole("textbox", { name: /Comment|Reason/ }).fill(message);
+    await page.getByLabel("Your name").fill("bob");
+    await agree(page, action);
+  };
+  await visitor.go(`/ns/store/changes/${String(number)}`);
+  await review("Comment", "Was this load-tested?");
+  await review("Approve", "");
+  await page.getByRole("button", { name: "Publish", exact: true }).waitFor();
+  await review("Withdraw approval", "The load test failed.");
+  await page.getByText("has 0 of 1 approvals").waitFor();
+  await visitor.inspect("request-comments");
+  await review("Reject", "Too high.");
+  await page.getByText("rejected", { exact: true }).waitFor();
+  expect(await page.locator("li .muster-message").allTextContents()).toEqual([
+    "Was this load-tested?",
+    "The load test failed.",
+    "Too high.",
+  ]);
+  expect(await page.getByRole("button", { name: "Approve" }).count()).toBe(0);
   visitor.expectNoComplaints();
 });
 
@@ -128,7 +160,7 @@ test("a request is published at its time", async () => {
   await requestApproved(visitor, "banner.txt", "Happy new year!\n");
   await schedule(page, 2 * 86_400);
   await page.getByText("scheduled", { exact: true }).waitFor();
-  await page.getByText("to be published on").waitFor();
+  await page.getByText("scheduled for").waitFor();
   await visitor.inspect("request-scheduled");
   expect(await published("banner.txt")).not.toContain("Happy");
 
@@ -145,13 +177,13 @@ test("a request that cannot be published at its time says why", async () => {
   await schedule(page, 10);
   await page.getByText("scheduled", { exact: true }).waitFor();
   await demand(2);
-  await page.getByText("It was not published at its time").waitFor();
+  await page.getByText("Scheduled publication failed").waitFor();
   await page.getByText("has 1 of 2 approvals").waitFor();
   await visitor.inspect("request-missed");
   await visitor.go("/");
   await page.getByText(/Change request \d+ in store missed its schedule/).waitFor();
   await page.getByRole("link", { name: /^Request/ }).click();
-  await page.getByText("It was not published at its time").waitFor();
+  await page.getByText("Scheduled publication failed").waitFor();
   expect(await published("banner.txt")).not.toContain("Sold out");
   await demand(1);
   visitor.expectNoComplaints();
@@ -167,17 +199,17 @@ test("once it is approved, a change is given to some clients first", async () =>
   const labels = dialog.getByLabel("Label selector");
   await steps.fill("5:10m,25");
   await dialog.getByRole("button", { name: "Request" }).click();
-  await dialog.getByText("100, as in 5:10m,25:1h,100").waitFor();
+  await dialog.getByText("must end with 100").waitFor();
   await steps.fill("5:10m,100");
   await labels.fill("zone in a");
   await dialog.getByRole("button", { name: "Request" }).click();
-  await dialog.getByText("is no selector").waitFor();
+  await dialog.getByText("is not a valid selector").waitFor();
   await visitor.inspect("request-first");
   await labels.fill("zone=a");
   await page.getByLabel("Your name").fill("ann");
   await agree(page, "Request");
 
-  await page.getByText("Clients are given it by steps: 5:10m,100").waitFor();
+  await page.getByText("Canary steps: 5:10m,100").waitFor();
   await approve(page);
   await visitor.inspect("request-rollout");
   await page.getByRole("button", { name: "Publish", exact: true }).click();

@@ -3,12 +3,12 @@ import type { ItemId } from "../item/api";
 import { useRequests, type Request } from "./api";
 import { NEW } from "./useAsk";
 
-/** One more change makes another version of a request, which nobody has approved. */
+/** Adding a change creates a new version of the request, which resets its approvals. */
 function labelOf({ number, message, approvals }: Request): string {
-  return `${number} · ${message}${approvals.length > 0 ? " (to be approved anew)" : ""}`;
+  return `${number} · ${message}${approvals.length > 0 ? " (resets approvals)" : ""}`;
 }
 
-/** Whether a change becomes part of a change request, and of which. */
+/** Selects whether a change goes into a change request, and into which one. */
 export function AsRequest({
   id,
   isNeeded,
@@ -16,7 +16,7 @@ export function AsRequest({
   onChoose,
 }: {
   id: ItemId;
-  /** The namespace takes nothing else. */
+  /** Whether the namespace requires review. */
   isNeeded: boolean;
   chosen: number | undefined;
   onChoose: (number: number | undefined) => void;
@@ -26,11 +26,11 @@ export function AsRequest({
   return (
     <div className="item-bar">
       {isNeeded ? (
-        <span>Others have to approve it:</span>
+        <span>Review required. Add to:</span>
       ) : (
         <Checkbox
           id="item-request"
-          label="Make it a change request: for others to look at, with other items, or at a time"
+          label="Create a change request to review, group or schedule this change"
           isChecked={chosen !== undefined}
           onChange={(_, checked) => onChoose(checked ? NEW : undefined)}
         />
@@ -42,7 +42,7 @@ export function AsRequest({
           value={chosen}
           onChange={(_, number) => onChoose(Number(number))}
         >
-          <FormSelectOption value={NEW} label="a new request" />
+          <FormSelectOption value={NEW} label="New change request" />
           {open.map((request) => (
             <FormSelectOption
               key={request.number}

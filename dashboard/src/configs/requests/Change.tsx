@@ -4,7 +4,7 @@ import { itemAddress } from "../../ui/addresses";
 import { UnifiedDiff } from "../transfer/UnifiedDiff";
 import type { RequestedItem } from "./api";
 
-/** What one item would become. */
+/** The proposed change to one item. */
 export function Change({
   namespace,
   change,
@@ -12,7 +12,7 @@ export function Change({
 }: {
   namespace: string;
   change: RequestedItem;
-  /** Then only the item's history knows the content. */
+  /** A closed request no longer has its contents. */
   hasEnded: boolean;
 }) {
   const { item } = change;
@@ -40,8 +40,9 @@ export function Change({
       {!hasEnded && (
         <CardBody className="request-change">
           {change.moved ? (
-            <Alert isInline component="p" variant="warning" title="The item has changed since">
-              This shows what the request would make of it as it is now.
+            <Alert isInline component="p" variant="warning" title="Rebase required">
+              The item changed after this request was made. Publishing the request will overwrite
+              that change.
             </Alert>
           ) : (
             change.problem !== undefined && (
@@ -60,13 +61,13 @@ export function Change({
           {change.rollout && <Planned rollout={change.rollout} />}
           <Details change={change} />
           {change.secret ? (
-            <p className="muster-subtle">Its content is secret.</p>
+            <p className="muster-subtle">The content is hidden because the item is secret.</p>
           ) : (
             <>
               <UnifiedDiff of={item} text={change.unified} />
               {!change.delete && (
                 <Button variant="link" isInline onClick={() => save(change)}>
-                  Download it as it would be
+                  Download proposed content
                 </Button>
               )}
             </>
@@ -77,7 +78,7 @@ export function Change({
   );
 }
 
-/** By which steps clients are given the content, which is what others approve, too. */
+/** The rollout plan, which is approved along with the content. */
 function Planned({
   rollout: { steps, where, failures },
 }: {
@@ -85,19 +86,19 @@ function Planned({
 }) {
   return (
     <p>
-      Clients are given it by steps: <b>{steps}</b>
+      Canary steps: <b>{steps}</b>
       {where && (
         <>
-          , before all others those with <b>{where}</b>
+          , for clients matching <b>{where}</b>
         </>
       )}
-      . It halts when{" "}
-      {failures ? `more than ${failures} could not apply it` : "one could not apply it"}.
+      . The rollout halts{" "}
+      {failures ? `after ${failures + 1} client failures` : "at the first client failure"}.
     </p>
   );
 }
 
-/** The content as it would be, for what a difference does not show. */
+/** Downloads the proposed content, which a diff cannot always show. */
 function save({ item, content, contentBase64 }: RequestedItem): void {
   const data = content ?? Uint8Array.from(atob(contentBase64 ?? ""), (each) => each.charCodeAt(0));
   const url = URL.createObjectURL(new Blob([data]));
@@ -108,7 +109,7 @@ function save({ item, content, contentBase64 }: RequestedItem): void {
   URL.revokeObjectURL(url);
 }
 
-/** What would be another beside the content. */
+/** The metadata that changes. */
 function Details({ change }: { change: RequestedItem }) {
   const becomes: Readonly<Record<string, string | undefined>> = {
     type: change.contentType,
@@ -118,14 +119,14 @@ function Details({ change }: { change: RequestedItem }) {
       .map(([name, value]) => `${name}=${value}`)
       .join(", "),
   };
-  // Of a new item, all is new.
+  // For a new item, list all metadata that is set.
   const names =
     change.base === 0 && !change.delete
       ? Object.keys(becomes).filter((name) => becomes[name])
       : change.differs;
   return names.map((name) => (
     <p key={name}>
-      The {name} becomes <b>{becomes[name] || "empty"}</b>.
+      New {name}: <b>{becomes[name] || "none"}</b>
     </p>
   ));
 }

@@ -1,17 +1,20 @@
 import { Button, FormGroup, TextInput } from "@patternfly/react-core";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
+import { resourceIn, usePermissions, type Verb } from "../../api/permissions";
 import { FormDialog } from "../../ui/FormDialog";
 import { Hint } from "../../ui/Hint";
 import { ProblemAlert } from "../../ui/Loaded";
 import { notify } from "../../ui/notices";
-import { ReviewDialog } from "../item/ReviewDialog";
-import { FROZEN, useKnownName, useRequestWrites, type RequestDetail } from "./api";
+import { FROZEN, useReviewerName, useRequestWrites, type RequestDetail } from "./api";
+import { ReviewForm, type ReviewAction } from "./ReviewForm";
 
-/** The code of what lacks approvals. */
+/** The error code for missing approvals. */
 const REVIEW_NEEDED = "review-needed";
 
-/** What can be done with a change request that is not over. */
+type Dialog = ReviewAction | "schedule" | "withdraw";
+
+/** The actions on an open change request that the user has permission for. */
 export function RequestActions({
   namespace,
   detail,
@@ -21,82 +24,88 @@ export function RequestActions({
 }) {
   const { request, blocked } = detail;
   const { number, version } = request;
-  const name = useKnownName() ?? "";
+  const name = useReviewerName() ?? "";
+  const { can } = usePermissions();
+  const may = (verb: Verb) =>
+    request.items.every((item) => can(verb, resourceIn(namespace, "configs", item)));
   const isOwn = request.makers.includes(name);
   const hasApproved = request.approvals.some(({ by }) => by === name);
   const hasMoved = detail.changes.some(({ moved }) => moved);
   const { advance, withdraw } = useRequestWrites(namespace);
-  /** With the version that was looked at: not what comes while one is asked. */
-  const [asked, setAsked] = useState<readonly ["approve" | "time" | "withdraw", number]>();
-  const [message, setMessage] = useState("");
+  /** Pins the version on screen, since a new one may arrive while the dialog is open. */
+  const [dialog, setDialog] = useState<readonly [Dialog, number]>();
   const doing = useMutation({ mutationFn: (work: () => Promise<unknown>) => work() });
-  const close = () => setAsked(undefined);
+  const close = () => setDialog(undefined);
   const button = (text: string, variant: "primary" | "secondary" | "link", work: () => void) => (
     <Button variant={variant} isDisabled={doing.isPending} onClick={work}>
       {text}
     </Button>
   );
+  const open = (kind: Dialog) => () => setDialog([kind, version]);
   const publish = (force: boolean) => () =>
     doing.mutate(async () => {
       await advance(number, { action: "publish", version, force: force || undefined });
-      notify(`Change request ${number} is published`);
+      notify(`Change request ${number} published`);
     });
   return (
     <>
-      {button("Withdraw", "link", () => setAsked(["withdraw", version]))}
-      {hasMoved &&
-        button("Rebase", "primary", () =>
-          doing.mutate(() => advance(number, { action: "rebase", version })),
-        )}
-      {isOwn && blocked === REVIEW_NEEDED && (
-        <span>Others have to approve it, for you have made it.</span>
+      {isOwn && blocked === REVIEW_NEEDED && <span>You cannot approve your own request.</span>}
+      {(may("approve") || may("publish")) && button("Comment", "secondary", open("comment"))}
+      {may("approve") && !isOwn && (
+        <>
+          {button("Reject", "secondary", open("reject"))}
+          {hasApproved
+            ? button("Withdraw approval", "secondary", open("unapprove"))
+            : !hasMoved &&
+              button(
+                "Approve",
+                blocked === REVIEW_NEEDED ? "primary" : "secondary",
+                open("approve"),
+              )}
+        </>
       )}
-      {!hasMoved &&
-        !isOwn &&
-        !hasApproved &&
-        button("Approve", blocked === REVIEW_NEEDED ? "primary" : "secondary", () =>
-          setAsked(["approve", version]),
-        )}
-      {(blocked === undefined || blocked === FROZEN) &&
-        button(
-          request.state === "scheduled" ? "Another time" : "Publish at a time",
-          "secondary",
-          () => setAsked(["time", version]),
-        )}
-      {blocked === undefined && button("Publish", "primary", publish(false))}
-      {blocked === FROZEN && button("Publish all the same", "primary", publish(true))}
+      {may("publish") && (
+        <>
+          {hasMoved &&
+            button("Rebase", "primary", () =>
+              doing.mutate(() => advance(number, { action: "rebase", version })),
+            )}
+          {(blocked === undefined || blocked === FROZEN) &&
+            button(
+              request.state === "scheduled" ? "Reschedule" : "Schedule",
+              "secondary",
+              open("schedule"),
+            )}
+          {blocked === undefined && button("Publish", "primary", publish(false))}
+          {blocked === FROZEN &&
+            can("admin", resourceIn(namespace)) &&
+            button("Publish despite freeze", "primary", publish(true))}
+          {button("Withdraw request", "link", open("withdraw"))}
+        </>
+      )}
       {doing.isError && <ProblemAlert problem={doing.error} />}
-      {asked?.[0] === "approve" && (
-        <ReviewDialog
-          title={`Approve change request ${number}`}
-          action="Approve"
-          message={message}
-          onMessage={setMessage}
-          onConfirm={async () => {
-            await advance(number, { action: "approve", version: asked[1], message });
-            close();
-          }}
+      {dialog && dialog[0] !== "schedule" && dialog[0] !== "withdraw" && (
+        <ReviewForm
+          namespace={namespace}
+          number={number}
+          version={dialog[1]}
+          action={dialog[0]}
           onClose={close}
-        >
-          <p>
-            You have looked at what it changes: {request.items.join(", ")}. If that is changed once
-            more, it needs new approvals.
-          </p>
-        </ReviewDialog>
+        />
       )}
-      {asked?.[0] === "time" && (
-        <AtTime namespace={namespace} number={number} version={asked[1]} onClose={close} />
+      {dialog?.[0] === "schedule" && (
+        <ScheduleForm namespace={namespace} number={number} version={dialog[1]} onClose={close} />
       )}
-      {asked?.[0] === "withdraw" && (
+      {dialog?.[0] === "withdraw" && (
         <FormDialog
           title={`Withdraw change request ${number}?`}
-          description="What it would have made of the items is forgotten."
+          description="This closes the request and discards its changes."
           action="Withdraw"
           isDanger
           doing={doing}
           onSubmit={() =>
             doing.mutate(async () => {
-              await withdraw(number, asked[1]);
+              await withdraw(number, dialog[1]);
               close();
             })
           }
@@ -109,7 +118,7 @@ export function RequestActions({
   );
 }
 
-function AtTime({
+function ScheduleForm({
   namespace,
   number,
   version,
@@ -129,21 +138,21 @@ function AtTime({
   });
   return (
     <FormDialog
-      title={`Publish change request ${number} at a time`}
-      action="Publish then"
+      title={`Schedule change request ${number}`}
+      action="Schedule"
       isReady={at !== ""}
       doing={doing}
       onSubmit={doing.mutate}
       onClose={onClose}
     >
-      <FormGroup label="When" fieldId="request-at">
+      <FormGroup label="Publish at" fieldId="request-at">
         <TextInput
           id="request-at"
           type="datetime-local"
           value={at}
           onChange={(_, value) => setAt(value)}
         />
-        <Hint>By the clock of this browser. Whoever leads the cluster then publishes it.</Hint>
+        <Hint>In your local time zone.</Hint>
       </FormGroup>
     </FormDialog>
   );

@@ -2,13 +2,14 @@ import { Label } from "@patternfly/react-core";
 import { When } from "../../ui/time";
 import type { Request } from "./api";
 
-const COLOURS: Readonly<Record<string, "blue" | "green" | "purple" | "grey">> = {
+const COLOURS: Readonly<Record<string, "blue" | "green" | "purple" | "red">> = {
   open: "blue",
   scheduled: "purple",
   published: "green",
+  rejected: "red",
 };
 
-/** How far a change request is. */
+/** The status labels of a change request. */
 export function RequestState({ request }: { request: Request }) {
   return (
     <>
@@ -17,7 +18,7 @@ export function RequestState({ request }: { request: Request }) {
       </Label>{" "}
       {request.state === "open" && request.missed !== undefined && (
         <Label isCompact color="red">
-          missed its time
+          schedule missed
         </Label>
       )}
       {request.state === "scheduled" && request.at !== undefined && <When at={request.at} />}

@@ -10,10 +10,10 @@ import { When } from "../../ui/time";
 import { useUrlState } from "../../ui/useUrlState";
 import { VirtualTable, type Column } from "../../ui/VirtualTable";
 import "../configs.css";
-import { useRequests, type Request } from "./api";
+import { displayName, useRequests, type Request } from "./api";
 import { RequestState } from "./RequestState";
 
-/** What somebody wants to change in a namespace, and what became of it. */
+/** The change requests of a namespace. */
 export function RequestsPage() {
   const { namespace = "" } = useParams();
   const [shown, setShown] = useUrlState("shown", "open");
@@ -39,11 +39,11 @@ export function RequestsPage() {
         name: "Approved by",
         width: "minmax(7rem, 1fr)",
         wideOnly: true,
-        cell: ({ approvals }) => approvals.map(({ by }) => by).join(", "),
+        cell: ({ approvals }) => approvals.map(({ by }) => displayName(by)).join(", "),
       },
       { name: "Author", width: "minmax(5rem, 1fr)", wideOnly: true, cell: ({ author }) => author },
       {
-        name: "Changed",
+        name: "Updated",
         width: "9rem",
         wideOnly: true,
         cell: ({ modified }) => <When at={modified} />,
@@ -57,7 +57,7 @@ export function RequestsPage() {
       actions={
         <Switch
           id="requests-ended"
-          label="Also those that are over"
+          label="Show closed requests"
           isChecked={shown !== "open"}
           onChange={(_, checked) => setShown(checked ? "all" : "open")}
         />
@@ -67,11 +67,11 @@ export function RequestsPage() {
         {({ requests: lines, next }) =>
           lines.length === 0 ? (
             <Teach
-              title={shown === "open" ? "Nothing waits" : "No change requests"}
+              title={shown === "open" ? "No open change requests" : "No change requests"}
               curl={`curl -X POST '$api/namespaces/${namespace}/change-requests?author=ann' -H 'Content-Type: application/json' -d '{"changes": [{"item": "app.yaml", "content": "a: 1"}]}'`}
             >
-              Items can be changed together or at a time, and by the approval of others. Change one
-              and make it a request as you publish it, or ask here:
+              A change request lets you review, group or schedule changes. Create one from an item's
+              Publish dialog, or with the API:
             </Teach>
           ) : (
             <>
@@ -82,7 +82,7 @@ export function RequestsPage() {
                 keyOf={({ number }) => String(number)}
               />
               {next !== undefined && (
-                <p className="config-count">The newest {whole(lines.length)}.</p>
+                <p className="config-count">Showing the newest {whole(lines.length)} requests.</p>
               )}
             </>
           )

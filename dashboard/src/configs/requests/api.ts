@@ -8,17 +8,20 @@ export type Request = Schemas["RequestLine"];
 export type RequestDetail = Schemas["RequestShown"];
 export type RequestedItem = Schemas["RequestedItem"];
 
-/** What an item shall become. */
+/** A proposed change to one item. */
 export type Wish = Schemas["WantedItem"];
 
-/** So many of the newest are listed. */
+/** Only the newest requests are listed. */
 const REQUESTS_MAX = 500;
 
-/** The code of what cannot be published because nothing is, now. */
+/** The error code for a frozen namespace. */
 export const FROZEN = "frozen";
 
-/** No change of the tree tells that a freeze is over. */
+/** The end of a freeze produces no event, so it is polled. */
 const FROZEN_POLLED_MILLIS = 15_000;
+
+/** The prefix of names that anonymous users declare themselves. */
+const UNVERIFIED = "said:";
 
 function keyOf(namespace: string) {
   return ["configs", "requests", namespace] as const;
@@ -37,7 +40,7 @@ export function useRequests(namespace: string, open: boolean) {
   });
 }
 
-/** One of them, with what it would change as the items are now. */
+/** A change request with its diffs against the current items. */
 export function useRequest(namespace: string, number: string) {
   return useQuery({
     queryKey: [...keyOf(namespace), number],
@@ -58,20 +61,25 @@ export function useRequest(namespace: string, number: string) {
   });
 }
 
-/** How many have to approve what changes the items of a namespace. */
+/** The number of approvals that a namespace requires. */
 export function useApprovals(namespace: string): number {
   return useNamespaces().data?.find(({ name }) => name === namespace)?.approvals ?? 0;
 }
 
-/** By what name change requests know who looks at them; nothing if that is not known yet. */
-export function useKnownName(): string | undefined {
+/** The name that the server records for the user's reviews; undefined if there is none yet. */
+export function useReviewerName(): string | undefined {
   const me = useMe().data;
-  const said = useStored(AUTHOR);
+  const author = useStored(AUTHOR);
   if (me?.kind !== "anyone") return me?.name;
-  return said === "" ? undefined : `said:${said}`;
+  return author === "" ? undefined : UNVERIFIED + author;
 }
 
-/** What can be done with change requests. Each answers the number of the request. */
+/** Formats a reviewer's name, marking one that the server did not authenticate. */
+export function displayName(name: string): string {
+  return name.startsWith(UNVERIFIED) ? `${name.slice(UNVERIFIED.length)} (unverified)` : name;
+}
+
+/** Write operations on change requests. Each returns the request number. */
 export function useRequestWrites(namespace: string) {
   const client = useQueryClient();
   const write = async (method: "PUT" | "POST" | "DELETE", rest: string, options: Options) => {
@@ -81,7 +89,7 @@ export function useRequestWrites(namespace: string) {
       return (await call<Schemas["RequestWritten"]>(method, path, { ...options, query })).data
         .number;
     } finally {
-      // A refusal, too, may tell of what one has not seen yet.
+      // Reload after an error too: it may be due to a newer version.
       await client.invalidateQueries({ queryKey: keyOf(namespace) });
     }
   };
@@ -89,15 +97,19 @@ export function useRequestWrites(namespace: string) {
     create: (change: Wish, message: string) =>
       write("POST", "", { query: { message }, body: { changes: [change] } }),
 
-    /** Adds an item to those that are changed together; what it is about is known of both. */
+    /** Adds an item to an open request and appends the message to the request's own. */
     add: async (number: number, change: Wish, message: string) => {
       const path = pathIn(namespace, `change-requests/${number}`);
       const { request, changes } = await get<RequestDetail>(path);
       if (changes.some(({ item }) => item === change.item)) {
-        throw new ApiProblem(0, "", `It changes ${change.item} already.`);
+        throw new ApiProblem(0, "", `This request already changes ${change.item}.`);
       }
       if (changes.some(({ secret }) => secret)) {
-        throw new ApiProblem(0, "", "It has a secret, which cannot be sent again from here.");
+        throw new ApiProblem(
+          0,
+          "",
+          "This request contains a secret and cannot be extended here. Create a new request.",
+        );
       }
       return write("PUT", `/${number}`, {
         query: {
@@ -109,7 +121,7 @@ export function useRequestWrites(namespace: string) {
     },
 
     advance: (number: number, query: Options["query"]) => write("POST", `/${number}`, { query }),
-    /** @param version that one has seen; nothing newer is forgotten */
+    /** Fails if the request is no longer at this version. */
     withdraw: (number: number, version: number) =>
       write("DELETE", `/${number}`, { query: { version } }),
   };

@@ -5,22 +5,22 @@ import { getBytes } from "../../api/http";
 import { pathOf, type ItemId, type Metadata, type Release } from "../item/api";
 import { useRequestWrites, type Wish } from "./api";
 
-/** Stands for a change request that is still to be made. */
+/** The placeholder number of a request that does not exist yet. */
 export const NEW = 0;
 
-/** Makes what an item shall become part of a change request, and leads there. */
+/** Adds a change to a new or open request and navigates to that request. */
 export function useAsk({ namespace, name }: ItemId) {
   const { create, add } = useRequestWrites(namespace);
   const navigate = useNavigate();
   return async (change: Omit<Wish, "item">, message: string, into = NEW): Promise<void> => {
     const wish = { item: name, ...change };
     const number = await (into === NEW ? create(wish, message) : add(into, wish, message));
-    notify(`Change request ${number} would change ${name}`);
+    notify(`Added ${name} to change request ${number}`);
     await navigate(requestAddress(namespace, number));
   };
 }
 
-/** As {@link useAsk}, for the content of a release: once more, or with other metadata. */
+/** Like {@link useAsk}, with the content of a release: for rollbacks and metadata changes. */
 export function useAskForRelease(id: ItemId) {
   const ask = useAsk(id);
   return async (

@@ -1,0 +1,32 @@
+import { Card, CardBody, CardTitle } from "@patternfly/react-core";
+import { When } from "../../ui/time";
+import { displayName, type RequestDetail } from "./api";
+
+const VERBS: Readonly<Record<string, string>> = {
+  approve: "approved",
+  unapprove: "withdrew their approval of",
+  reject: "rejected",
+};
+
+/** The discussion of a change request. An older node in the cluster returns none. */
+export function Comments({ comments = [] }: { comments: RequestDetail["comments"] | undefined }) {
+  if (comments.length === 0) return null;
+  return (
+    <Card isCompact>
+      <CardTitle component="h2">Comments</CardTitle>
+      <CardBody>
+        <ol className="request-stack">
+          {comments.map(({ by, at, version, action, message }, index) => (
+            <li key={index}>
+              <p className="muster-subtle">
+                <b>{displayName(by)}</b> {VERBS[action] ?? "commented on"} version {version}{" "}
+                <When at={at} />
+              </p>
+              <p className="muster-message">{message}</p>
+            </li>
+          ))}
+        </ol>
+      </CardBody>
+    </Card>
+  );
+}
