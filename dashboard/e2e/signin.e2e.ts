@@ -39,6 +39,7 @@ test("who has a token gets in, sees what it gives, and is out when it is over", 
   await expect.poll(() => menu.getByRole("link", { name: "Members" }).count()).toBe(0);
   expect(await menu.getByRole("link").allTextContents()).toEqual([
     "Namespaces",
+    "Applications",
     "Configs",
     "Change requests",
     "Effective",

@@ -1,5 +1,6 @@
 import { createHashRouter } from "react-router";
 import { routes as access } from "./access/routes";
+import { routes as applications } from "./applications/routes";
 import { routes as clients } from "./clients/routes";
 import { routes as cluster } from "./cluster/routes";
 import { routes as configs } from "./configs/routes";
@@ -28,6 +29,7 @@ export const router = createHashRouter([
         errorElement: <Lost />,
         children: [
           ...overview,
+          ...applications,
           ...configs,
           ...effective,
           ...services,

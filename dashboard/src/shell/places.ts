@@ -34,6 +34,12 @@ const PLACES: Places = [
     "Namespace",
     [
       {
+        name: "Applications",
+        path: "/ns/:namespace/applications",
+        words: "profiles compare keys versions",
+        needs: "read /namespaces/:namespace/configs",
+      },
+      {
         name: "Configs",
         path: "/ns/:namespace/configs",
         words: "items settings properties yaml",

@@ -1,0 +1,67 @@
+import { Alert } from "@patternfly/react-core";
+import { Link, useParams } from "react-router";
+import { encodePath } from "../api/http";
+import { useApplications } from "../effective/api";
+import { Find } from "../ui/Find";
+import { Loaded } from "../ui/Loaded";
+import { Screen } from "../ui/Page";
+import { Teach } from "../ui/Teach";
+import { useUrlState } from "../ui/useUrlState";
+import { VirtualTable, type Column } from "../ui/VirtualTable";
+import type { Application } from "./api";
+
+const COLUMNS: readonly Column<Application>[] = [
+  { name: "Application", cell: ({ name }) => <Link to={encodePath(name)}>{name}</Link> },
+  { name: "Profiles", cell: ({ profiles }) => profiles.join(", ") },
+  {
+    name: "Items",
+    width: "minmax(8rem, 2fr)",
+    wideOnly: true,
+    cell: ({ items }) => <span title={items.join("\n")}>{items.join(", ")}</span>,
+  },
+];
+
+/** The applications that have configuration items in a namespace. */
+export function ApplicationsPage() {
+  const { namespace = "" } = useParams();
+  const [search, setSearch] = useUrlState("search");
+  const query = useApplications(namespace);
+  return (
+    <Screen
+      title="Applications"
+      actions={<Find label="Filter applications" value={search} onChange={setSearch} />}
+    >
+      {query.data?.truncated && (
+        <Alert
+          isInline
+          component="p"
+          variant="warning"
+          title="The namespace is too large to list all applications and profiles."
+        />
+      )}
+      <Loaded query={query}>
+        {({ applications }) => {
+          const rows = applications.filter(({ name }) =>
+            name.toLowerCase().includes(search.toLowerCase()),
+          );
+          return rows.length === 0 ? (
+            <Teach
+              title={search ? "No matching applications" : "No applications"}
+              curl={`curl -X PUT $api/namespaces/${namespace}/configs/checkout/application.yaml --data-binary 'timeout: 5'`}
+            >
+              An application appears here once it has an item such as checkout/application.yaml or
+              checkout-prod.yaml.
+            </Teach>
+          ) : (
+            <VirtualTable
+              label="Applications"
+              rows={rows}
+              columns={COLUMNS}
+              keyOf={({ name }) => name}
+            />
+          );
+        }}
+      </Loaded>
+    </Screen>
+  );
+}

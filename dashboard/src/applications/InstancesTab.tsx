@@ -1,0 +1,200 @@
+import { Alert, Label, Skeleton } from "@patternfly/react-core";
+import { Link } from "react-router";
+import { resourceIn, useCan } from "../api/permissions";
+import { useInstances, type Instance } from "../services/api";
+import { InstanceStanding } from "../services/Parts";
+import { itemAddress, serviceAddress } from "../ui/addresses";
+import { ProblemAlert } from "../ui/Loaded";
+import { Teach } from "../ui/Teach";
+import { When } from "../ui/time";
+import { VirtualTable, type Column } from "../ui/VirtualTable";
+import { useConfigurations, useDeliveries, type Application } from "./api";
+import { deliveriesOf, type Delivery } from "./deliveries";
+
+interface Props {
+  readonly namespace: string;
+  readonly application: Application;
+}
+
+/** A registered instance, a configuration client, or both. */
+interface Row {
+  readonly name: string;
+  readonly instance?: Instance;
+  readonly delivery?: Delivery;
+}
+
+const COLORS = { failed: "red", behind: "orange", canary: "purple", current: "green" } as const;
+
+/** Each profile costs a request, to find the shared items that it adds. */
+const PROFILES_MAX = 16;
+
+function clientOf({ id, metadata }: Instance): string {
+  return metadata["muster.client"] ?? id;
+}
+
+/** The application's instances, with the software version and configuration that each runs. */
+export function InstancesTab(props: Props) {
+  const { name } = props.application;
+  const mayRead = useCan("read", resourceIn(props.namespace, "services", name));
+  // A service name cannot contain a slash.
+  return mayRead && !name.includes("/") ? (
+    <Registered {...props} />
+  ) : (
+    <InstanceTable {...props} instances={[]} />
+  );
+}
+
+function Registered(props: Props) {
+  const { data, error, isPending } = useInstances({
+    namespace: props.namespace,
+    service: props.application.name,
+  });
+  if (isPending) return <Skeleton height="8rem" screenreaderText="Loading" />;
+  return (
+    <>
+      {error && error.status !== 404 && (
+        <ProblemAlert title="Could not load the registered instances" problem={error} />
+      )}
+      <InstanceTable {...props} instances={error ? [] : data.instances} />
+    </>
+  );
+}
+
+function InstanceTable({
+  namespace,
+  application,
+  instances,
+}: Props & { instances: readonly Instance[] }) {
+  const scopes = ["", ...application.profiles.slice(0, PROFILES_MAX)].map((profile) => ({
+    namespace,
+    profile,
+  }));
+  const configurations = useConfigurations(application.name, scopes);
+  const layers = configurations.flatMap(({ data }) =>
+    data ? [...data.layers, ...data.ignored] : [],
+  );
+  const reports = useDeliveries(namespace, [
+    ...new Set([...application.items, ...layers.map(({ item }) => item)]),
+  ]);
+  const queries = [...configurations, ...reports];
+  if (queries.some(({ isPending }) => isPending))
+    return <Skeleton height="8rem" screenreaderText="Loading" />;
+
+  const error = queries.find(({ isError }) => isError)?.error;
+  const pages = reports.flatMap(({ data }) => data ?? []);
+  const deliveries = deliveriesOf(pages);
+  // Shared items also have the clients of other applications.
+  const unregistered = new Set(
+    pages
+      .filter(({ name }) => application.items.includes(name))
+      .flatMap((page) => page.reports.map(({ client }) => client)),
+  );
+  for (const instance of instances) unregistered.delete(clientOf(instance));
+  const rows: Row[] = [
+    ...instances.map((instance) => ({
+      name: instance.id,
+      instance,
+      delivery: deliveries.get(clientOf(instance)),
+    })),
+    ...[...unregistered].sort().map((name) => ({ name, delivery: deliveries.get(name) })),
+  ];
+
+  return (
+    <div className="application-stack">
+      {error && <ProblemAlert title="The configuration status may be incomplete" problem={error} />}
+      {(pages.some(({ next }) => next) || application.profiles.length > PROFILES_MAX) && (
+        <Alert
+          isInline
+          component="p"
+          variant="warning"
+          title="Too many clients or profiles to check them all. Each item lists all its clients."
+        />
+      )}
+      {rows.length === 0 ? (
+        <Teach title="No instances">
+          An instance appears here when it registers as the service {application.name} or loads this
+          application's configuration.
+        </Teach>
+      ) : (
+        <VirtualTable
+          label="Instances"
+          rows={rows}
+          columns={columnsOf(namespace, application.name)}
+          keyOf={({ name, instance }) => `${instance ? "instance" : "client"} ${name}`}
+        />
+      )}
+      {unregistered.size > 0 && (
+        <p className="muster-subtle">
+          “Client only” rows loaded the configuration but match no registered instance that you can
+          see. They remain for a day after they stop.
+        </p>
+      )}
+    </div>
+  );
+}
+
+function columnsOf(namespace: string, service: string): Column<Row>[] {
+  return [
+    {
+      name: "Instance",
+      cell: ({ name, instance }) => (
+        <span title={name}>
+          {instance ? (
+            <Link to={`${serviceAddress(namespace, service)}?instance=${encodeURIComponent(name)}`}>
+              {name}
+            </Link>
+          ) : (
+            name
+          )}
+        </span>
+      ),
+    },
+    {
+      name: "Health",
+      width: "7.5rem",
+      wideOnly: true,
+      cell: ({ instance }) =>
+        instance ? (
+          <InstanceStanding instance={instance} />
+        ) : (
+          <span className="muster-subtle">client only</span>
+        ),
+    },
+    { name: "Version", width: "minmax(5rem, 0.6fr)", cell: ({ instance }) => instance?.version },
+    {
+      name: "Configuration",
+      width: "8rem",
+      cell: ({ delivery }) => (
+        <Label isCompact color={delivery ? COLORS[delivery.status] : "grey"}>
+          {delivery?.status ?? "no report"}
+        </Label>
+      ),
+    },
+    {
+      name: "Revision",
+      width: "6rem",
+      wideOnly: true,
+      cell: ({ delivery }) => delivery?.revision || "",
+    },
+    {
+      name: "Report",
+      width: "minmax(8rem, 2.2fr)",
+      wideOnly: true,
+      cell: ({ delivery }) =>
+        delivery && (
+          <div className="application-cell">
+            <div title={delivery.report.failure}>
+              Revision {delivery.report.revision} {delivery.report.result}
+              {delivery.report.failure && `: ${delivery.report.failure}`}
+            </div>
+            <small>
+              <Link to={`${itemAddress(namespace, delivery.item)}?tab=delivery`}>
+                {delivery.item}
+              </Link>{" "}
+              <When at={delivery.report.reported} />
+            </small>
+          </div>
+        ),
+    },
+  ];
+}

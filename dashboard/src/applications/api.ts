@@ -1,0 +1,95 @@
+import { useQueries, useQueryClient } from "@tanstack/react-query";
+import { call, encodePath, get, type Schemas } from "../api/http";
+import { pathIn } from "../api/namespaces";
+import { pathOf, segmentOf } from "../configs/item/api";
+import type { ReportPage } from "../configs/item/reports";
+import { useAsk } from "../configs/requests/useAsk";
+import type { Configuration } from "../effective/api";
+import { notify } from "../ui/notices";
+import { AUTHOR } from "../ui/stored";
+import { propertiesLine, type Target } from "./targets";
+
+export type Application = Schemas["ApplicationList"]["applications"][number];
+
+/** One configuration of an application. An empty profile means that none is requested. */
+export interface Scope {
+  readonly namespace: string;
+  readonly profile: string;
+}
+
+const REPORTS_MAX = 1_000;
+
+export function profileName(profile = ""): string {
+  return profile || "no profile";
+}
+
+/** The effective configuration of each scope. */
+export function useConfigurations(app: string, scopes: readonly Scope[]) {
+  return useQueries({
+    queries: scopes.map(({ namespace, profile }) => ({
+      queryKey: ["effective", namespace, { app, profile, labels: "" }],
+      queryFn: ({ signal }: { signal: AbortSignal }) =>
+        get<Configuration>(pathIn(namespace, `effective/${encodePath(app)}`), {
+          query: { profile },
+          signal,
+        }),
+      meta: { watches: [`/config/${namespace}`, `/muster/namespaces/${namespace}`] },
+    })),
+  });
+}
+
+/** The first page of each item's delivery reports. */
+export function useDeliveries(namespace: string, items: readonly string[]) {
+  return useQueries({
+    queries: items.map((name) => ({
+      queryKey: ["applications", "reports", namespace, name],
+      queryFn: ({ signal }: { signal: AbortSignal }) =>
+        get<ReportPage>(pathOf("reports", { namespace, name }), {
+          query: { limit: REPORTS_MAX },
+          signal,
+        }),
+      meta: {
+        watches: [
+          `/muster/deliveries/${namespace}/${segmentOf(name)}`,
+          `/muster/rollouts/${namespace}/${segmentOf(name)}`,
+          `/config/${namespace}/${name}`,
+        ],
+      },
+    })),
+  });
+}
+
+/**
+ * Returns a function that sets a property, or removes it if the value is undefined. It never overwrites a
+ * newer revision of the target.
+ */
+export function usePropertyWrite(
+  namespace: string,
+  target: Target | undefined,
+  asRequest: boolean,
+) {
+  const id = { namespace, name: target?.item ?? "" };
+  const request = useAsk(id);
+  const client = useQueryClient();
+  return async (value: string | undefined, message: string) => {
+    if (target === undefined) return;
+    const { key, line, revision } = target;
+    const content = revision === 0 ? propertiesLine(key, value ?? "") : undefined;
+    if (asRequest) {
+      const property = { key, line, value, delete: value === undefined };
+      return request({ base: revision, ...(content ? { content } : { property }) }, message);
+    }
+    await call(
+      value === undefined ? "DELETE" : "PUT",
+      pathOf(content ? "configs" : "properties", id),
+      {
+        ifRevision: revision,
+        query: { author: AUTHOR.get(), message, ...(!content && { key, line }) },
+        headers: { "Content-Type": content ? "text/x-java-properties" : "text/plain" },
+        body: content ?? value,
+      },
+    );
+    notify(`Published ${id.name}`);
+    await client.invalidateQueries({ queryKey: ["effective"] });
+  };
+}

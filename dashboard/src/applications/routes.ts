@@ -1,0 +1,12 @@
+import type { RouteObject } from "react-router";
+
+export const routes: RouteObject[] = [
+  {
+    path: "ns/:namespace/applications",
+    lazy: async () => ({ Component: (await import("./ApplicationsPage")).ApplicationsPage }),
+  },
+  {
+    path: "ns/:namespace/applications/*",
+    lazy: async () => ({ Component: (await import("./ApplicationPage")).ApplicationPage }),
+  },
+];
