@@ -1,0 +1,2 @@
+cart:
+  max-quantity: 10

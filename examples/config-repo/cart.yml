@@ -1,0 +1,3 @@
+cart:
+  max-quantity: 100
+  shipping-cents: 490

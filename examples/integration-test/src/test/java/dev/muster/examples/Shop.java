@@ -1,0 +1,86 @@
+package dev.muster.examples;
+
+import static io.restassured.RestAssured.given;
+
+import io.restassured.specification.RequestSpecification;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The processes that {@code examples/start} runs, on free ports. */
+final class Shop implements AutoCloseable {
+  private final int serverPort;
+  private final int cartPort;
+  private final Process script;
+  private final StringBuilder output = new StringBuilder();
+
+  /** Returns when all instances have registered. The script enforces the timeout. */
+  Shop() throws IOException {
+    try (ServerSocket server = freePort();
+        ServerSocket cart = freePort()) {
+      serverPort = server.getLocalPort();
+      cartPort = cart.getLocalPort();
+    }
+    ProcessBuilder builder = new ProcessBuilder("../start", "--no-build").redirectErrorStream(true);
+    builder.environment().put("SERVER_PORT", Integer.toString(serverPort));
+    builder.environment().put("CART_PORT", Integer.toString(cartPort));
+    builder.environment().put("MUSTER_REGISTRATION_DRAIN_TIMEOUT_SECONDS", "60");
+    script = builder.start();
+    BufferedReader lines = script.inputReader();
+    while (output.indexOf("Ready.") < 0) {
+      String line = lines.readLine();
+      if (line == null) {
+        throw new IOException("examples/start failed:\n" + output);
+      }
+      output.append(line).append('\n');
+    }
+  }
+
+  private static ServerSocket freePort() throws IOException {
+    return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+  }
+
+  RequestSpecification muster() {
+    return at(serverPort).basePath("/api/v1/namespaces/shop");
+  }
+
+  RequestSpecification cart() {
+    return at(cartPort);
+  }
+
+  /** Addresses a catalog instance by the port that it registered. */
+  RequestSpecification catalog(String id) {
+    return at(muster().get("/services/catalog/instances/" + id).jsonPath().getInt("port"));
+  }
+
+  private static RequestSpecification at(int port) {
+    return given().baseUri("http://127.0.0.1").port(port);
+  }
+
+  ProcessHandle process(String id) {
+    return ProcessHandle.of(Long.parseLong(printedAfter("Started " + id + ", pid "))).orElseThrow();
+  }
+
+  String log(String id) throws IOException {
+    return Files.readString(Path.of(printedAfter("Logs: "), id + ".log"));
+  }
+
+  private String printedAfter(String prefix) {
+    return output
+        .toString()
+        .lines()
+        .filter(line -> line.startsWith(prefix))
+        .findFirst()
+        .orElseThrow()
+        .substring(prefix.length());
+  }
+
+  @Override
+  public void close() {
+    script.descendants().forEach(ProcessHandle::destroyForcibly);
+    script.onExit().join();
+  }
+}
