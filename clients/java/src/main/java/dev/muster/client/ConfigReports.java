@@ -64,6 +64,11 @@ final class ConfigReports {
     submit(item, revision);
   }
 
+  /** Makes the next report on an item be sent even if it is a repeat. */
+  synchronized void invalidate(String item) {
+    sent.remove(item);
+  }
+
   /** Waits until all reports are acknowledged, at most for the close timeout. */
   void awaitSent() {
     CompletableFuture<@Nullable Void> done;

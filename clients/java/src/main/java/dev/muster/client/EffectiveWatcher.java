@@ -71,7 +71,7 @@ final class EffectiveWatcher implements EffectiveWatch {
         && failure == null
         && version != null
         && version.config().equals(accepted)) {
-      report(version.config(), null); // Supersedes a report about an unmergeable canary.
+      report(version.config(), null); // Supersedes a report about a canary that did not load.
     }
     if (failure != null) {
       if (earlier == null || !earlier.code().equals(failure.code())) {
@@ -100,19 +100,20 @@ final class EffectiveWatcher implements EffectiveWatch {
   }
 
   private void recover(MusterException failure) {
-    if (failure.status() == UNMERGEABLE || failure.status() == FORBIDDEN) {
-      // A canary may be unreadable, or include a missing item or a withheld secret.
-      fetchStable()
-          .ifPresent(
-              stable -> {
-                reportUnmergeableCanaries(stable.config(), failure);
-                if (!ready.isDone()) {
-                  apply(stable);
-                  ready.complete(null);
-                }
-              });
+    // Either error may come from a canary alone, in which case the stable version still loads.
+    if (failure.status() == FORBIDDEN || (failure.status() == UNMERGEABLE && !ready.isDone())) {
+      Version stable = fetchStable().orElse(null);
+      if (stable != null && failure.status() == FORBIDDEN) {
+        reportForbiddenCanaries(stable.config());
+      }
+      if (stable != null && !ready.isDone()) {
+        apply(stable);
+        ready.complete(null);
+      }
     }
     if (failure.status() == UNMERGEABLE) {
+      // The server reports such a canary on the client's behalf, superseding the last report.
+      acceptedLayers().forEach(layer -> reports.invalidate(layer.item()));
       ready.completeExceptionally(failure);
     } else if (!ready.isDone() && offerCached()) {
       ready.complete(null);
@@ -154,19 +155,21 @@ final class EffectiveWatcher implements EffectiveWatch {
     return cached != null;
   }
 
+  private List<Layer> acceptedLayers() {
+    return accepted == null ? List.of() : accepted.layers();
+  }
+
   private void report(EffectiveConfig config, @Nullable String rejection) {
-    List<Layer> running = accepted == null ? List.of() : accepted.layers();
+    List<Layer> running = acceptedLayers();
     for (Layer layer : config.layers()) {
       reports.report(
           this, layer.item(), layer.revision(), running.contains(layer) ? null : rejection);
     }
   }
 
-  /**
-   * The stable layers merge, so a canary is at fault. Its revision is found by reading the item.
-   */
-  private void reportUnmergeableCanaries(EffectiveConfig stable, MusterException failure) {
-    List<Layer> running = accepted == null ? List.of() : accepted.layers();
+  /** The error names no canary, so its revision is found by reading the items. */
+  private void reportForbiddenCanaries(EffectiveConfig stable) {
+    List<Layer> running = acceptedLayers();
     for (Layer layer : stable.layers()) {
       fetch(Paths.item(parts.namespace(), layer.item()))
           .filter(item -> item.headers().firstValue("Muster-Rollout").isPresent())
@@ -179,7 +182,7 @@ final class EffectiveWatcher implements EffectiveWatch {
                       this,
                       canary.item(),
                       canary.revision(),
-                      "Cannot be merged: " + failure.code()));
+                      "No permission for an included item"));
     }
   }
 

@@ -33,8 +33,8 @@ public record Operator(URI uri, String namespace) {
 
   /** Waits until the rollout has halted, deletes it and returns the reason. */
   public String awaitHalt(String item) throws InterruptedException {
-    Await.until("the rollout halts", () -> "halted".equals(get("/rollouts/" + item).get("state")));
-    String reason = (String) get("/rollouts/" + item).get("why");
+    Await.until("the rollout halts", () -> "halted".equals(rollout(item).get("state")));
+    String reason = (String) rollout(item).get("why");
     abort(item);
     return reason;
   }
@@ -53,6 +53,10 @@ public record Operator(URI uri, String namespace) {
                           report.get("revision").equals(page.get("current"))
                               && report.get("result").equals(result));
         });
+  }
+
+  private Map<?, ?> rollout(String item) {
+    return (Map<?, ?>) get("/rollouts/" + item).get("rollout");
   }
 
   public Map<String, Object> get(String path) {

@@ -2,6 +2,7 @@ package dev.muster.quarkus;
 
 import dev.muster.quarkus.config.ConfigChangeEvent;
 import io.quarkus.arc.Unremovable;
+import io.quarkus.arc.profile.UnlessBuildProfile;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import jakarta.enterprise.event.Observes;
@@ -84,7 +85,8 @@ public class Warehouse {
     return new Label(width);
   }
 
-  /** Removed as unused, so its key is not required. */
+  /** Not a bean in tests, so its key is not required. */
+  @UnlessBuildProfile("test")
   @Produces
   StringBuilder unused(@ConfigProperty(name = "stock.unused") String text) {
     return new StringBuilder(text);

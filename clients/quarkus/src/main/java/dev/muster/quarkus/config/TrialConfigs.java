@@ -4,6 +4,7 @@ import io.smallrye.config.ConfigMappings;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 import io.smallrye.config.ConfigSourceFactory;
 import io.smallrye.config.ConfigurableConfigSource;
+import io.smallrye.config.DefaultValuesConfigSource;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -75,7 +76,7 @@ final class TrialConfigs {
   private SmallRyeConfigBuilder builder(ConfigValues values) {
     List<ConfigSource> late = new ArrayList<>(lateSources == null ? List.of() : lateSources);
     late.add(new ValuesConfigSource(settings, values));
-    ConfigSourceFactory factory = context -> late.stream().map(TrialConfigs::isolate).toList();
+    ConfigSourceFactory factory = context -> isolate(late);
     return base().withSources(factory);
   }
 
@@ -86,14 +87,23 @@ final class TrialConfigs {
             .addDefaultInterceptors()
             .addDiscoveredSecretKeysHandlers()
             .withProfiles(profiles)
-            .withSources(earlySources.stream().map(TrialConfigs::isolate).toList());
+            .withDefaultValues(template.getDefaultValues())
+            .withSources(isolate(earlySources));
     trial.getConverters().putAll(template.getConverters());
     trial.getInterceptors().addAll(template.getInterceptors());
     return trial;
   }
 
+  /** Drops the live defaults, where {@code @ConfigProperties} turns off the unknown key check. */
+  private static List<ConfigSource> isolate(List<ConfigSource> sources) {
+    return sources.stream()
+        .filter(source -> !DefaultValuesConfigSource.NAME.equals(source.getName()))
+        .map(TrialConfigs::copyIfEnvironment)
+        .toList();
+  }
+
   /** Building a config modifies its environment sources, which are not thread-safe. */
-  private static ConfigSource isolate(ConfigSource source) {
+  private static ConfigSource copyIfEnvironment(ConfigSource source) {
     return source instanceof EnvConfigSource
         ? new EnvConfigSource(source.getProperties(), source.getOrdinal())
         : source;

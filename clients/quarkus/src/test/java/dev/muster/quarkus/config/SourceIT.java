@@ -235,6 +235,7 @@ class SourceIT {
     muster.awaitReport(ITEM, "applied");
     muster.canary(ITEM, "[1, 2]");
     assertTrue(muster.awaitHalt(ITEM).contains("unreadable-layer"));
+    muster.awaitReport(ITEM, "applied");
     assertEquals(1, config.getValue("x", Integer.class));
   }
 
