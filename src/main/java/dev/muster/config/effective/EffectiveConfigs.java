@@ -4,6 +4,8 @@ import dev.muster.config.Content;
 import dev.muster.config.secret.Secrets;
 import dev.muster.core.State;
 import jakarta.inject.Singleton;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,9 +86,16 @@ public class EffectiveConfigs {
     return Applications.find(state, namespace, "", parsed::get);
   }
 
-  /** Returns a check of the namespace's configurations; run it on a worker. */
-  public PublishCheck check(State state, String namespace, Viewer viewer) {
-    return new PublishCheck(state, namespace, viewer, decrypting(state, namespace, parsed::get));
+  /** Returns a check of the configurations that use the written or deleted items. */
+  public PublishCheck check(
+      State state, String namespace, Set<String> written, Predicate<String> mayReveal) {
+    return new PublishCheck(
+        state,
+        namespace,
+        written,
+        mayReveal,
+        parsed.atOnce(),
+        decrypting(state, namespace, parsed::get));
   }
 
   /** What looks for a key in all items of a namespace, once; that takes long. */

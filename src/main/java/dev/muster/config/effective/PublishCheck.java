@@ -3,11 +3,13 @@ package dev.muster.config.effective;
 import dev.muster.config.Configs;
 import dev.muster.config.Content;
 import dev.muster.config.Rollout;
+import dev.muster.config.RolloutPlan;
 import dev.muster.config.Rollouts;
 import dev.muster.config.effective.Applications.Application;
 import dev.muster.config.secret.SecretException;
 import dev.muster.core.Node;
 import dev.muster.core.State;
+import dev.muster.format.Format;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,36 +38,45 @@ public final class PublishCheck {
 
   private final State state;
   private final String namespace;
-  private final Viewer viewer;
+  private final Set<String> written;
+  private final Predicate<String> mayReveal;
+  private final ParsedItems.Reader quickReader;
   private final ParsedItems.Reader reader;
   private Extent spent = Extent.NONE;
 
-  PublishCheck(State state, String namespace, Viewer viewer, ParsedItems.Reader reader) {
+  PublishCheck(
+      State state,
+      String namespace,
+      Set<String> written,
+      Predicate<String> mayReveal,
+      ParsedItems.Reader quickReader,
+      ParsedItems.Reader reader) {
     this.state = state;
     this.namespace = namespace;
-    this.viewer = viewer;
+    this.written = written;
+    this.mayReveal = mayReveal;
+    this.quickReader = quickReader;
     this.reader = reader;
   }
 
-  /** Returns whether an item may be a layer. It is cheap enough for an event loop. */
-  public static boolean concerns(State state, String namespace, String item) {
-    Node node = Configs.find(state, namespace, item);
-    return node == null
-        || LayerName.parse(item) != null
-        || Content.of(node).format(item).isStructured();
+  /** Returns false if the items plainly break nothing. It is quick enough for an event loop. */
+  public boolean isNeeded() {
+    try {
+      return !written.stream().allMatch(this::isSelfContained);
+    } catch (ParsedItems.TooLongException e) {
+      return true;
+    }
   }
 
   /**
    * Returns the distinct failures of configurations that use any of the written or deleted items.
    * Tries each application with each profile by itself, within the limits of a key search.
    */
-  public List<Failure> failures(Set<String> written) {
+  public List<Failure> failures() {
     Map<String, Failure> failures = new LinkedHashMap<>();
-    if (written.stream().allMatch(this::isSelfContained)) {
-      return List.of();
-    }
-    for (Client client : clients(written)) {
-      Failure failure = compute(client, written);
+
+    for (Client client : clients()) {
+      Failure failure = compute(client);
       if (failure != null) {
         failures.putIfAbsent(failure.detail(), failure);
       }
@@ -80,12 +92,17 @@ public final class PublishCheck {
   /** Spares most writes the search: a small layer of plain values depends on nothing else. */
   private boolean isSelfContained(String item) {
     Node node = Configs.find(state, namespace, item);
-    if (node == null
-        || Content.of(node).isSealed()
-        || Rollouts.find(state, namespace, item) != null) {
+    if (node == null) {
       return false;
     }
-    ParsedItem parsed = reader.read(item, node);
+    Format format = Content.of(node).format(item);
+    if (!format.isStructured() && LayerName.parse(item) == null) {
+      return true;
+    }
+    if (Rollouts.find(state, namespace, item) != null) {
+      return false;
+    }
+    ParsedItem parsed = quickReader.read(item, node);
     return parsed.fault() == null
         && parsed.extent().references() == 0
         && !parsed.extent().isLong()
@@ -101,7 +118,7 @@ public final class PublishCheck {
   }
 
   /** Returns the clients to try, those of the items' own applications first. */
-  private List<Client> clients(Set<String> written) {
+  private List<Client> clients() {
     LayerName single = written.size() == 1 ? LayerName.parse(written.iterator().next()) : null;
     String folder =
         single != null && single.profileAfter(LayerName.DEFAULTS) != null ? single.folder() : "";
@@ -122,14 +139,14 @@ public final class PublishCheck {
         .toList();
   }
 
-  private @Nullable Failure compute(Client client, Set<String> written) {
+  private @Nullable Failure compute(Client client) {
     Set<String> used = new HashSet<>();
     try {
       Layers layers =
           LayerSearch.find(
               state,
               client,
-              new Tracking(viewer, used),
+              new Tracking(mayReveal, written, used),
               (item, node) -> {
                 ParsedItem parsed = reader.read(item, node);
                 spent = spent.plus(parsed.extent());
@@ -146,10 +163,12 @@ public final class PublishCheck {
     }
   }
 
-  private record Tracking(Viewer viewer, Set<String> used) implements Viewer {
+  /** Gets the canaries of the written items, and collects the items that are read. */
+  private record Tracking(Predicate<String> revealed, Set<String> written, Set<String> used)
+      implements Viewer {
     @Override
     public boolean mayReveal(String item) {
-      return viewer.mayReveal(item);
+      return revealed.test(item);
     }
 
     @Override
@@ -159,7 +178,7 @@ public final class PublishCheck {
 
     @Override
     public boolean receives(Rollout rollout) {
-      return viewer.receives(rollout);
+      return written.contains(rollout.item()) && rollout.plan().pace() != RolloutPlan.Pace.HALTED;
     }
   }
 }

@@ -39,7 +39,11 @@ final class ApiModel {
     describeAudit(components);
     components.addSchema(
         "Deleted",
-        object(field("name", text()), field("revision", whole()), field("result", text())));
+        object(
+            field("name", text()),
+            field("revision", whole()),
+            field("result", text()),
+            maybe("warnings", list(text()))));
   }
 
   private static void describeInstances(Components components) {

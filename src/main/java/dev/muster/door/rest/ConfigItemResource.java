@@ -71,6 +71,7 @@ public class ConfigItemResource {
   private final Listenings listenings;
   private final Contents contents;
   private final DeliveryNotes deliveries;
+  private final PublishWarnings warnings;
 
   ConfigItemResource(
       Configs configs,
@@ -80,7 +81,9 @@ public class ConfigItemResource {
       Fencing fencing,
       Listenings listenings,
       Contents contents,
-      DeliveryNotes deliveries) {
+      DeliveryNotes deliveries,
+      PublishWarnings warnings) {
+    this.warnings = warnings;
     this.deliveries = deliveries;
     this.contents = contents;
     this.listenings = listenings;
@@ -98,7 +101,8 @@ public class ConfigItemResource {
       long revision,
       @Nullable Long release,
       String result,
-      @Nullable Boolean inPlace) {}
+      @Nullable Boolean inPlace,
+      @Nullable List<String> warnings) {}
 
   /** The item that a path names, from its sixth segment on. */
   record Named(String namespace, String item) {
@@ -316,16 +320,12 @@ public class ConfigItemResource {
                                 metadata,
                                 publication,
                                 precondition)))
-        .map(outcome -> written(outcome, name));
-  }
-
-  static Answer written(Outcome outcome, Named name) {
-    return written(outcome, name, false);
+        .flatMap(outcome -> warnings.respond(context, outcome, name));
   }
 
   /** The answer to a change of a part of the content says whether the rest is as it was. */
-  static Answer written(Outcome outcome, Named name, boolean ofPart) {
-    Outcome.Written written = ConfigProblems.written(outcome);
+  static Answer written(
+      Outcome.Written written, Named name, boolean ofPart, @Nullable List<String> warnings) {
     Stat stat = written.stat();
     return Answer.of(ConfigProblems.status(written))
         .withRevision(written.revision())
@@ -337,7 +337,8 @@ public class ConfigItemResource {
                 stat.modifiedRevision(),
                 written.release() == 0 ? null : written.release(),
                 ConfigProblems.result(written),
-                ofPart ? written.inPlace() : null));
+                ofPart ? written.inPlace() : null,
+                warnings));
   }
 
   @DELETE
@@ -352,6 +353,6 @@ public class ConfigItemResource {
     Configs fenced = fencing.over(context, name.namespace, configs, configs::over);
     return Uni.createFrom()
         .completionStage(() -> fenced.delete(name.namespace, name.item, publication, precondition))
-        .map(outcome -> ConfigProblems.deleted(outcome, name.item));
+        .flatMap(outcome -> warnings.respond(context, outcome, name));
   }
 }

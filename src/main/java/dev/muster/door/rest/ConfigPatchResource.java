@@ -35,8 +35,11 @@ public class ConfigPatchResource {
   private final Configs configs;
   private final Fencing fencing;
   private final Contents contents;
+  private final PublishWarnings warnings;
 
-  ConfigPatchResource(Configs configs, Fencing fencing, Contents contents) {
+  ConfigPatchResource(
+      Configs configs, Fencing fencing, Contents contents, PublishWarnings warnings) {
+    this.warnings = warnings;
     this.contents = contents;
     this.fencing = fencing;
     this.configs = configs;
@@ -90,6 +93,6 @@ public class ConfigPatchResource {
                                 line,
                                 publication,
                                 precondition)))
-        .map(outcome -> ConfigItemResource.written(outcome, name, true));
+        .flatMap(outcome -> warnings.respond(context, outcome, name, true));
   }
 }

@@ -6,8 +6,10 @@ import dev.muster.config.Precondition;
 import dev.muster.config.Publication;
 import dev.muster.core.State;
 import io.vertx.ext.web.RoutingContext;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** What the resources of the config service share: its words in those of HTTP. */
 final class ConfigProblems {
@@ -126,13 +128,19 @@ final class ConfigProblems {
 
   /** The answer to a deletion. */
   static Answer deleted(Outcome outcome, String name) {
+    return deleted(outcome, name, null);
+  }
+
+  static Answer deleted(Outcome outcome, String name, @Nullable List<String> warnings) {
     if (outcome instanceof Outcome.Refused refused) {
       throw of(refused);
     }
     long revision = ((Outcome.Deleted) outcome).revision();
-    return Answer.of(200).withRevision(revision).withJson(new Deleted(name, revision, "deleted"));
+    return Answer.of(200)
+        .withRevision(revision)
+        .withJson(new Deleted(name, revision, "deleted", warnings));
   }
 
   /** What became of a deletion. */
-  record Deleted(String name, long revision, String result) {}
+  record Deleted(String name, long revision, String result, @Nullable List<String> warnings) {}
 }

@@ -49,6 +49,7 @@ record EffectiveQuestion(
   private static final Set<String> PARAMETERS =
       Set.of(Query.CONSISTENCY, PROFILE, LABELS, AS, RESOLVE, ITEMS, EXTENSIONS);
 
+  private static final Pattern EXTENSION_LIST = Pattern.compile("[\\w.-]+(,[\\w.-]+){0,15}");
   private static final Pattern LABEL =
       Pattern.compile(
           "([A-Za-z0-9][A-Za-z0-9._/-]{0,%1$d})=([^,\\p{Cntrl}]{0,%2$d})"
@@ -185,13 +186,11 @@ record EffectiveQuestion(
     if (text == null) {
       return Client.EXTENSIONS;
     }
-    List<String> extensions =
-        text.equals("none") ? List.of() : Stream.of(split(text)).distinct().toList();
-    if (!Client.EXTENSIONS.containsAll(extensions)) {
+    if (!EXTENSION_LIST.matcher(text).matches()) {
       throw Query.invalid(
-          EXTENSIONS, "must be 'none' or some of " + String.join(",", Client.EXTENSIONS));
+          EXTENSIONS, "must be 'none' or up to 16 file extensions, such as yaml,properties");
     }
-    return extensions;
+    return text.equals("none") ? List.of() : Stream.of(split(text)).distinct().toList();
   }
 
   private static String[] split(@Nullable String text) {

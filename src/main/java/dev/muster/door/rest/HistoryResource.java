@@ -44,8 +44,10 @@ public class HistoryResource {
   private final Configs configs;
   private final LongPolls polls;
   private final Fencing fencing;
+  private final PublishWarnings warnings;
 
-  HistoryResource(Configs configs, LongPolls polls, Fencing fencing) {
+  HistoryResource(Configs configs, LongPolls polls, Fencing fencing, PublishWarnings warnings) {
+    this.warnings = warnings;
     this.fencing = fencing;
     this.configs = configs;
     this.polls = polls;
@@ -183,6 +185,6 @@ public class HistoryResource {
     return Uni.createFrom()
         .completionStage(
             () -> fenced.rollback(name.namespace(), name.item(), number, publication, precondition))
-        .map(outcome -> ConfigItemResource.written(outcome, name));
+        .flatMap(outcome -> warnings.respond(context, outcome, name));
   }
 }

@@ -35,8 +35,10 @@ public class MetadataResource {
   private final Configs configs;
   private final LongPolls polls;
   private final Fencing fencing;
+  private final PublishWarnings warnings;
 
-  MetadataResource(Configs configs, LongPolls polls, Fencing fencing) {
+  MetadataResource(Configs configs, LongPolls polls, Fencing fencing, PublishWarnings warnings) {
+    this.warnings = warnings;
     this.fencing = fencing;
     this.configs = configs;
     this.polls = polls;
@@ -151,6 +153,6 @@ public class MetadataResource {
                                 body.metadata(),
                                 publication,
                                 precondition)))
-        .map(outcome -> ConfigItemResource.written(outcome, name));
+        .flatMap(outcome -> warnings.respond(context, outcome, name));
   }
 }

@@ -54,8 +54,11 @@ public class PropertiesResource {
   private final Reads reads;
   private final Fencing fencing;
   private final Contents contents;
+  private final PublishWarnings warnings;
 
-  PropertiesResource(Configs configs, Reads reads, Fencing fencing, Contents contents) {
+  PropertiesResource(
+      Configs configs, Reads reads, Fencing fencing, Contents contents, PublishWarnings warnings) {
+    this.warnings = warnings;
     this.contents = contents;
     this.fencing = fencing;
     this.configs = configs;
@@ -233,7 +236,7 @@ public class PropertiesResource {
                                 write.line,
                                 write.publication,
                                 write.precondition)))
-        .map(outcome -> ConfigItemResource.written(outcome, write.name));
+        .flatMap(outcome -> warnings.respond(context, outcome, write.name));
   }
 
   @DELETE
@@ -264,7 +267,7 @@ public class PropertiesResource {
                     write.line,
                     write.publication,
                     write.precondition))
-        .map(outcome -> ConfigItemResource.written(outcome, write.name));
+        .flatMap(outcome -> warnings.respond(context, outcome, write.name));
   }
 
   private static String text(String type, byte[] body) {

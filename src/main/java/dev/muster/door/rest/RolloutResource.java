@@ -71,13 +71,16 @@ public class RolloutResource {
   private final ClusterListeners listeners;
   private final Fencing fencing;
   private final Contents contents;
+  private final PublishWarnings warnings;
 
   RolloutResource(
       Rollouts rollouts,
       LongPolls polls,
       ClusterListeners listeners,
       Fencing fencing,
-      Contents contents) {
+      Contents contents,
+      PublishWarnings warnings) {
+    this.warnings = warnings;
     this.contents = contents;
     this.rollouts = rollouts;
     this.polls = polls;
@@ -265,6 +268,7 @@ public class RolloutResource {
         .flatMap(
             bytes ->
                 written(
+                    context,
                     name,
                     wish,
                     present ->
@@ -313,10 +317,11 @@ public class RolloutResource {
             PROMOTE, "publishes to all clients and cannot be combined with targeting parameters");
       }
       return written(
-          name, fenced.promote(name.namespace(), name.item(), publication, precondition));
+          context, name, fenced.promote(name.namespace(), name.item(), publication, precondition));
     }
     RolloutQuery.Wish wish = RolloutQuery.of(query, false);
     return written(
+        context,
         name,
         wish,
         present ->
@@ -345,11 +350,12 @@ public class RolloutResource {
 
   /** Clients that wait for the item, and could be named, are looked for where that is wished. */
   private Uni<Answer> written(
+      RoutingContext context,
       Named name,
       RolloutQuery.Wish wish,
       Function<List<String>, CompletableFuture<Outcome>> write) {
     if (wish.count() == 0) {
-      return written(name, write.apply(List.of()));
+      return written(context, name, write.apply(List.of()));
     }
     return Uni.createFrom()
         .completionStage(
@@ -357,7 +363,7 @@ public class RolloutResource {
                 listeners.ofItem(
                     Configs.path(name.namespace(), name.item()), RestLimits.PAGE_ITEMS_MAX))
         .map(RolloutResource::names)
-        .flatMap(present -> written(name, write.apply(present)));
+        .flatMap(present -> written(context, name, write.apply(present)));
   }
 
   /** In no order: each rollout names others. */
@@ -374,9 +380,10 @@ public class RolloutResource {
     return shuffled;
   }
 
-  private static Uni<Answer> written(Named name, CompletableFuture<Outcome> write) {
+  private Uni<Answer> written(
+      RoutingContext context, Named name, CompletableFuture<Outcome> write) {
     return Uni.createFrom()
         .completionStage(write)
-        .map(outcome -> ConfigItemResource.written(outcome, name));
+        .flatMap(outcome -> warnings.respond(context, outcome, name));
   }
 }

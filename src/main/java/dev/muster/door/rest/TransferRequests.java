@@ -20,8 +20,10 @@ import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,8 +41,10 @@ final class TransferRequests {
 
   private final Transfers transfers;
   private final Ledger ledger;
+  private final PublishWarnings warnings;
 
-  TransferRequests(Transfers transfers, Ledger ledger) {
+  TransferRequests(Transfers transfers, Ledger ledger, PublishWarnings warnings) {
+    this.warnings = warnings;
     this.transfers = transfers;
     this.ledger = ledger;
   }
@@ -78,6 +82,7 @@ final class TransferRequests {
 
   /** How it shall be done. */
   record Wish(
+      RoutingContext context,
       String namespace,
       Plan.Mode mode,
       boolean dryRun,
@@ -96,6 +101,7 @@ final class TransferRequests {
             "If-None-Match is not supported here. Send If-Match with the ETag of a dry run.");
       }
       return new Wish(
+          context,
           namespace,
           Plan.Mode.valueOf(mode.toUpperCase(Locale.ROOT)),
           query.flag(DRY_RUN),
@@ -209,7 +215,7 @@ final class TransferRequests {
             () ->
                 Answer.of(200, state)
                     .withEtag(etag)
-                    .withJson(transfer(planned, planned.steps, true)));
+                    .withJson(transfer(planned, planned.steps, true, List.of())));
   }
 
   private Uni<Answer> done(State state, Planned planned) {
@@ -221,7 +227,7 @@ final class TransferRequests {
     return Uni.createFrom()
         .completionStage(
             () -> transfers.run(wish.namespace, planned.plan, wish.publication(planned.bundle)))
-        .map(outcomes -> done(planned, outcomes));
+        .flatMap(outcomes -> onWorker(() -> done(planned, outcomes)));
   }
 
   private Answer done(Planned planned, List<Transfers.Done> outcomes) {
@@ -239,7 +245,13 @@ final class TransferRequests {
       steps.add(done(step, outcome));
     }
     State state = ledger.local();
-    Transfer transfer = transfer(planned, steps, false);
+    Set<String> items = steps.stream().map(Step::name).collect(Collectors.toSet());
+    Transfer transfer =
+        transfer(
+            planned,
+            steps,
+            false,
+            warnings.find(planned.wish.context, state, planned.wish.namespace, items));
     if (refused > 0) {
       throw new Problem(
               Code.INCOMPLETE_TRANSFER,
@@ -269,7 +281,8 @@ final class TransferRequests {
     return new Step(step.name, step.action, result, revision, problem, step.unified, step.secret);
   }
 
-  private static Transfer transfer(Planned planned, List<Step> steps, boolean dryRun) {
+  private static Transfer transfer(
+      Planned planned, List<Step> steps, boolean dryRun, List<String> mergeWarnings) {
     return new Transfer(
         planned.wish.namespace,
         dryRun,
@@ -282,7 +295,8 @@ final class TransferRequests {
         planned.bundle.skipped().stream()
             .map(skipped -> new SkippedFile(skipped.file(), skipped.why()))
             .toList(),
-        Stream.concat(planned.bundle.warnings().stream(), planned.plan.warnings().stream())
+        Stream.of(planned.bundle.warnings(), planned.plan.warnings(), mergeWarnings)
+            .flatMap(List::stream)
             .toList());
   }
 

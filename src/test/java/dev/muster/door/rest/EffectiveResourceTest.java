@@ -32,7 +32,7 @@ class EffectiveResourceTest extends EffectiveRequests {
             contains("db.yml", "application.yml", "application.yaml", "db-prod.yml"));
     get("cart", "?items=db.yml&extensions=none").body("layers.item", contains("db.yml"));
     get("cart", "?items=gone.yml").statusCode(422).body("code", equalTo("unknown-include"));
-    get("cart", "?extensions=exe").statusCode(400);
+    get("cart", "?extensions=a/b").statusCode(400);
   }
 
   @Test
