@@ -70,6 +70,9 @@ public class Admission {
     Origins.refuseForeign(request, admittance == Admittance.THIS_MACHINE);
     String shown = request.getHeader(HttpHeaderNames.AUTHORIZATION);
     if (shown == null && admittance != Admittance.TOKENS) {
+      if (admittance == Admittance.THIS_MACHINE) {
+        Origins.refuseForwarded(request);
+      }
       return; // as anybody: of whom nothing needs to be remembered
     }
     if (AccessResource.isSignIn(request)) {

@@ -4,6 +4,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.net.URI;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class Origins {
   private static final String LOCALHOST = "localhost";
+  private static final List<String> PROXY_HEADERS =
+      List.of(
+          "Forwarded",
+          "Via",
+          "X-Forwarded-For",
+          "X-Forwarded-Host",
+          "X-Forwarded-Proto",
+          "X-Real-IP");
 
   private Origins() {}
 
@@ -48,6 +57,23 @@ final class Origins {
           Code.FOREIGN_ORIGIN,
           "Cross-origin requests are not allowed. A proxy in front of Muster must preserve the"
               + " Host header or send X-Forwarded-Host.");
+    }
+  }
+
+  /**
+   * Rejects a request that a proxy marks as forwarded. It arrives over loopback, but its sender may
+   * be anywhere.
+   */
+  static void refuseForwarded(HttpServerRequest request) {
+    for (String header : PROXY_HEADERS) {
+      if (request.headers().contains(header)) {
+        throw new Problem(
+                Code.FOREIGN_HOST,
+                "This node has no authentication and rejects requests from a proxy."
+                    + " Set muster.access.tokens-on-loopback=true to require tokens, or"
+                    + " muster.insecure.no-tokens=true if the proxy controls access.")
+            .with("header", header);
+      }
     }
   }
 

@@ -40,6 +40,22 @@ class OriginsTest {
         .body("code", equalTo("foreign-host"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "Forwarded, for=192.0.2.1",
+    "x-forwarded-for, 192.0.2.1",
+    "X-Real-IP, 192.0.2.1",
+    "Via, 1.1 proxy"
+  })
+  void aNodeWithoutTokensRejectsForwardedRequests(String header, String value) {
+    given()
+        .header(header, value)
+        .get("/api/v1/namespaces")
+        .then()
+        .statusCode(403)
+        .body("code", equalTo("foreign-host"));
+  }
+
   @Test
   void norIsItWrittenByAnyPageFromElsewhere() {
     given()
