@@ -116,7 +116,7 @@ final class Attempt {
         soFar != null
             ? soFar
             : ProbeResult.critical(
-                "no answer within %d ms: %s".formatted(spec.terms().timeoutMillis(), stage)));
+                "no response within %d ms: %s".formatted(spec.terms().timeoutMillis(), stage)));
   }
 
   /**

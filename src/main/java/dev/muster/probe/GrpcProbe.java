@@ -80,7 +80,7 @@ final class GrpcProbe {
   }
 
   private void send(GrpcClientRequest<Buffer, Buffer> request) {
-    attempt.stage("waiting for the answer");
+    attempt.stage("waiting for the response");
     request.serviceName(HEALTH).methodName("Check");
     request.exceptionHandler(attempt::failed);
     request.response().onSuccess(this::answered).onFailure(attempt::failed);
@@ -106,7 +106,7 @@ final class GrpcProbe {
   private ProbeResult judge(GrpcClientResponse<Buffer, Buffer> response) {
     GrpcStatus status = response.status();
     if (status == null) {
-      return ProbeResult.critical("the answer has no gRPC status");
+      return ProbeResult.critical("the response has no gRPC status");
     }
     if (status != GrpcStatus.OK) {
       String told = response.statusMessage();
@@ -121,7 +121,7 @@ final class GrpcProbe {
               : "unknown status " + serving;
       return serving == SERVING ? ProbeResult.passing(name) : ProbeResult.critical(name);
     } catch (IOException malformed) {
-      return ProbeResult.critical("the answer is no HealthCheckResponse");
+      return ProbeResult.critical("the response is not a HealthCheckResponse");
     }
   }
 

@@ -74,7 +74,7 @@ final class HttpProbe {
   }
 
   private void send(HttpClientRequest request) {
-    attempt.stage("waiting for the answer");
+    attempt.stage("waiting for the response");
     request.putHeader("user-agent", "muster-check");
     String address = attempt.serverName();
     if (address.indexOf(':') >= 0) {

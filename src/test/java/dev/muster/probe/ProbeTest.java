@@ -247,7 +247,7 @@ class ProbeTest {
         };
     try (TestServer server = TestServer.tcp(drips)) {
       assertFoundLate(
-          "no answer within %d ms",
+          "no response within %d ms",
           server, millis -> get(terms(millis), StatusRanges.SUCCESS, "never", null, Map.of()));
       assertFoundLate(
           "HTTP 200",
@@ -266,14 +266,15 @@ class ProbeTest {
               closed.incrementAndGet();
             })) {
       assertFoundLate(
-          "no answer within %d ms: waiting for the answer",
+          "no response within %d ms: waiting for the response",
           server, millis -> CheckSpec.Http.get(terms(millis), "/"));
       assertFoundLate(
-          "no answer within %d ms: connecting",
+          "no response within %d ms: connecting",
           server,
           millis -> get(terms(millis), StatusRanges.SUCCESS, null, TlsTerms.DEFAULT, Map.of()));
       assertFoundLate(
-          "no answer within %d ms", server, millis -> new CheckSpec.Grpc(terms(millis), "", null));
+          "no response within %d ms",
+          server, millis -> new CheckSpec.Grpc(terms(millis), "", null));
       int all = server.connections() + 1; // with the one that counts them
       Await.until("no connection is left behind", () -> closed.get() == all);
     }
@@ -286,10 +287,10 @@ class ProbeTest {
       assertFound(Health.CRITICAL, "", probe(server, get()));
     }
     try (TestServer server = TestServer.tcp(TestServer::readHead)) {
-      assertFound(Health.CRITICAL, "waiting for the answer", probe(server, get()));
+      assertFound(Health.CRITICAL, "waiting for the response", probe(server, get()));
     }
     try (TestServer server = TestServer.tcp(TestServer.answering("SSH-2.0-OpenSSH_9.2\r\n\r\n"))) {
-      assertFound(Health.CRITICAL, "waiting for the answer", probe(server, get()));
+      assertFound(Health.CRITICAL, "waiting for the response", probe(server, get()));
     }
     try (TestServer server =
         TestServer.tcp(
