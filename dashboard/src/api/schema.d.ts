@@ -2235,6 +2235,7 @@ export interface components {
             result: string;
             /** Format: int64 */
             revision: number;
+            warnings?: string[];
         };
         Delivered: {
             failure?: string;
@@ -2738,6 +2739,7 @@ export interface components {
             result: string;
             /** Format: int64 */
             revision: number;
+            warnings?: string[];
         };
         KeptBack: {
             lockDelaySeconds: number;
@@ -3498,6 +3500,7 @@ export interface components {
             comments: components["schemas"]["RequestComment"][];
             namespace: string;
             request: components["schemas"]["RequestLine"];
+            warnings: string[];
             why?: string;
         };
         RequestsPerSecond: {

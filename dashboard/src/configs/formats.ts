@@ -51,14 +51,14 @@ export const FORMATS: readonly Format[] = [
     contentType: "application/hocon",
     language: "text",
     types: /^application\/hocon$/,
-    names: /\.(conf|hocon)$/i,
+    names: /(^|\/)application([-+][^/]*)?\.conf$|\.hocon$/i,
   },
   {
     name: "Text",
     contentType: "text/plain",
     language: "text",
     types: /^text\//,
-    names: /\.(txt|text|md)$/i,
+    names: /\.(txt|text|md|conf)$/i,
   },
 ];
 

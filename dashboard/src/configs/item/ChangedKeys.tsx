@@ -21,8 +21,8 @@ export function ChangedKeys({ keys }: { keys: readonly ChangedKey[] | undefined 
           </Tr>
         </Thead>
         <Tbody>
-          {keys.slice(0, SHOWN_MAX).map(({ key, change, before, after }) => (
-            <Tr key={key}>
+          {keys.slice(0, SHOWN_MAX).map(({ key, change, before, after }, index) => (
+            <Tr key={index}>
               <Td dataLabel="Property">
                 <code>{key}</code>{" "}
                 <Label isCompact color={COLORS[change as keyof typeof COLORS]}>

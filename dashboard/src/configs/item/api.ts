@@ -17,7 +17,7 @@ import {
 } from "../../api/http";
 import { AUTHOR } from "../../ui/stored";
 import { showWarnings } from "../warnings";
-import { decode, EDITED_MAX, encode, NOTHING, type Content } from "./content";
+import { decodeItem, EDITED_MAX, encode, NOTHING, type Content } from "./content";
 import type { Draft } from "./drafts";
 
 export type Release = Schemas["ReleaseLine"];
@@ -104,7 +104,7 @@ function contentOf(id: ItemId, release: Release | undefined) {
         signal,
         query: { release: release.release },
       });
-      return { revision, contentType, size, ...decode(bytes.data) };
+      return { revision, size, ...decodeItem(bytes.data, contentType) };
     },
     // What a release is never changes.
     staleTime: Infinity,

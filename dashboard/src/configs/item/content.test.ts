@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { decode, encode } from "./content";
+import { decode, decodeItem, encode } from "./content";
 
 const bytesOf = (text: string) => new TextEncoder().encode(text);
 
@@ -7,6 +7,17 @@ test("lines are published with the breaks that they had", () => {
   const { text = "", lineBreak } = decode(bytesOf("a=1\r\nb=2\r\n"));
   expect(text).toBe("a=1\nb=2\n");
   expect(encode(`${text}c=3\n`, lineBreak)).toBe("a=1\r\nb=2\r\nc=3\r\n");
+});
+
+test("an item in another charset is edited as UTF-8", () => {
+  expect(decodeItem(new Uint8Array([0x4b, 0xf6]), "text/plain; charset=ISO-8859-1")).toMatchObject({
+    text: "Kö",
+    contentType: "text/plain; charset=utf-8",
+  });
+  expect(decodeItem(bytesOf("Kö"), "text/plain;charset=UTF-8")).toMatchObject({
+    text: "Kö",
+    contentType: "text/plain;charset=UTF-8",
+  });
 });
 
 test("breaks of both kinds stay where they are", () => {

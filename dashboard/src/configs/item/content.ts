@@ -22,11 +22,28 @@ export const NOTHING: Content = {
   lineBreak: "\n",
 };
 
-/** The text that bytes are in UTF-8, if they are. */
-export function decode(bytes: Uint8Array): Pick<Content, "text" | "lineBreak"> {
+const OTHER_CHARSET = /charset="?(?!utf-?8)([\w.:-]+)"?/i;
+
+/** Decodes an item by its declared charset. Browsers send text as UTF-8, so the returned type says so. */
+export function decodeItem(
+  bytes: Uint8Array,
+  contentType: string,
+): Pick<Content, "text" | "lineBreak" | "contentType"> {
+  const decoded = decode(bytes, OTHER_CHARSET.exec(contentType)?.[1]);
+  return {
+    ...decoded,
+    contentType:
+      decoded.text === undefined
+        ? contentType
+        : contentType.replace(OTHER_CHARSET, "charset=utf-8"),
+  };
+}
+
+/** Decodes bytes; there is no text if they are not valid in the charset. */
+export function decode(bytes: Uint8Array, charset = "utf-8"): Pick<Content, "text" | "lineBreak"> {
   let text: string;
   try {
-    text = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
+    text = new TextDecoder(charset, { fatal: true, ignoreBOM: true }).decode(bytes);
   } catch {
     return { lineBreak: "\n" };
   }

@@ -49,6 +49,17 @@ function RequestView({ namespace, detail }: { namespace: string; detail: Request
           {why}
         </Alert>
       )}
+      {detail.warnings.map((warning) => (
+        <Alert
+          key={warning}
+          isInline
+          component="p"
+          variant="warning"
+          title="Breaks a configuration"
+        >
+          {warning}
+        </Alert>
+      ))}
       {changes.map((change) => (
         <Change key={change.item} namespace={namespace} change={change} hasEnded={hasEnded} />
       ))}

@@ -168,6 +168,9 @@ public record ChangeRequestBody(@Nullable List<@Nullable WantedItem> changes) {
       throw Bodies.invalid(
           field, "needs exactly one of 'content', 'contentBase64', 'property' and 'delete': true");
     }
+    if (change.content != null) {
+      return ItemChanges.text(item, change.contentType, change.content);
+    }
     return data == null ? null : ItemChanges.content(item, change.contentType, data);
   }
 

@@ -69,9 +69,15 @@ public class ChangeRequestResource {
   private final ChangeReviews reviews;
   private final Reads reads;
   private final ChangeRequestAccess access;
+  private final PublishWarnings warnings;
 
   ChangeRequestResource(
-      ChangeRequests requests, ChangeReviews reviews, Reads reads, ChangeRequestAccess access) {
+      ChangeRequests requests,
+      ChangeReviews reviews,
+      Reads reads,
+      ChangeRequestAccess access,
+      PublishWarnings warnings) {
+    this.warnings = warnings;
     this.requests = requests;
     this.reviews = reviews;
     this.reads = reads;
@@ -114,6 +120,7 @@ public class ChangeRequestResource {
    *
    * @param blocked the error code that publishing it now would return
    * @param why the message of that error
+   * @param warnings the effective configurations that would fail after publishing it
    */
   public record RequestShown(
       String namespace,
@@ -121,7 +128,8 @@ public class ChangeRequestResource {
       List<RequestedItem> changes,
       List<RequestComment> comments,
       @Nullable String blocked,
-      @Nullable String why) {}
+      @Nullable String why,
+      List<String> warnings) {}
 
   /** See {@link ReviewComment}. */
   public record RequestComment(String by, String at, long version, String action, String message) {
@@ -172,11 +180,13 @@ public class ChangeRequestResource {
               }
               access.actor(context, query, namespace, Verb.READ).permitted().accept(request);
               return Workers.run(
-                  true, () -> Answer.of(200, state).withJson(shown(state, namespace, request)));
+                  true,
+                  () -> Answer.of(200, state).withJson(shown(context, state, namespace, request)));
             });
   }
 
-  private RequestShown shown(State state, String namespace, ChangeRequest request) {
+  private RequestShown shown(
+      RoutingContext context, State state, String namespace, ChangeRequest request) {
     boolean open = request.ended() == null;
     Outcome.Refused fault = open ? requests.fault(state, namespace, request) : null;
     if (open && fault == null) {
@@ -188,7 +198,8 @@ public class ChangeRequestResource {
         request.items().stream().map(item -> shown(state, namespace, item, open)).toList(),
         request.comments().stream().map(RequestComment::of).toList(),
         fault == null ? null : ConfigProblems.of(fault).code().text(),
-        fault == null ? null : fault.detail());
+        fault == null ? null : fault.detail(),
+        open ? warnings.find(context, state, namespace, request) : List.of());
   }
 
   private RequestedItem shown(

@@ -60,4 +60,11 @@ final class ItemChanges {
   static Content content(String item, @Nullable String type, Bytes data) {
     return Content.of(type == null ? MediaTypes.DEFAULT : MediaTypes.check(type), item, data);
   }
+
+  /** Returns content from a JSON string. It is stored as UTF-8, whatever charset its type had. */
+  static Content text(String item, @Nullable String type, String text) {
+    String utf8Type =
+        type == null ? null : type.replaceFirst("(?i)charset=(?!\"?utf-?8)[^;]*", "charset=utf-8");
+    return content(item, utf8Type, Bytes.utf8(text));
+  }
 }

@@ -2,7 +2,6 @@ package dev.muster.door.rest;
 
 import dev.muster.config.effective.EffectiveLimits;
 import dev.muster.config.effective.Preview;
-import dev.muster.core.Bytes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +49,6 @@ public record PreviewBody(
     }
     return new Preview.Edit(
         item,
-        change.content == null
-            ? null
-            : ItemChanges.content(item, change.contentType, Bytes.utf8(change.content)));
+        change.content == null ? null : ItemChanges.text(item, change.contentType, change.content));
   }
 }

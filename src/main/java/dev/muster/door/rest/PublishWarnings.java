@@ -1,21 +1,30 @@
 package dev.muster.door.rest;
 
 import dev.muster.access.Verb;
+import dev.muster.config.ChangeRequest;
+import dev.muster.config.Content;
 import dev.muster.config.Outcome;
 import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.PublishCheck;
+import dev.muster.core.Bytes;
 import dev.muster.core.State;
 import dev.muster.door.rest.ConfigItemResource.Named;
+import dev.muster.format.Format;
 import dev.muster.ledger.Ledger;
 import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Warns a publisher about the effective configurations that fail after its write. */
 @Singleton
 class PublishWarnings {
+  private static final Content EMPTY = new Content(Format.YAML.contentType(), Bytes.EMPTY);
+
   private final EffectiveConfigs configs;
   private final Ledger ledger;
   private final Admission admission;
@@ -53,6 +62,22 @@ class PublishWarnings {
   /** Returns the warnings for a state in which the items have changed. Call it on a worker. */
   List<String> find(RoutingContext context, State state, String namespace, Set<String> items) {
     return describe(context, check(context, state, namespace, items));
+  }
+
+  /** Returns the warnings that publishing a request would cause. Its secrets count as empty. */
+  List<String> find(RoutingContext context, State state, String namespace, ChangeRequest request) {
+    Map<String, Preview.Edit> edits = new LinkedHashMap<>();
+    for (ChangeRequest.Item item : request.items()) {
+      Content content = item.content();
+      boolean isSecret =
+          content != null && (content.isSealed() || item.becameSecret(state, namespace));
+      edits.put(item.name(), new Preview.Edit(item.name(), isSecret ? EMPTY : content));
+    }
+    return find(
+        context,
+        Preview.of(state, namespace, List.copyOf(edits.values())).state(),
+        namespace,
+        edits.keySet());
   }
 
   private PublishCheck check(

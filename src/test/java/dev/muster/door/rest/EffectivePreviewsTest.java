@@ -57,6 +57,18 @@ class EffectivePreviewsTest extends EffectiveRequests {
   }
 
   @Test
+  void textInJsonIsNotDecodedByTheItemsCharset() {
+    preview(
+            "cart",
+            "?as=flat",
+            """
+        {"changes": [{"item": "cart.properties", "content": "city=K\\u00f6ln",
+                      "contentType": "text/plain; charset=ISO-8859-1"}]}
+        """)
+        .body("city", equalTo("Köln"));
+  }
+
+  @Test
   void theOptInToAppNamedLayersHasAPreview() {
     String settings = Http.API + "/namespaces/" + namespace;
     given().get(settings).then().body("appNamedLayers", equalTo(true));

@@ -61,6 +61,23 @@ class PublishWarningsTest extends EffectiveRequests {
   }
 
   @Test
+  void aChangeRequestWarnsBeforeItIsPublished() {
+    put("shared/db.yml", "host: db1");
+    put("cart.yml", "muster.include: shared/db.yml");
+    int number =
+        send(
+                "POST",
+                "change-requests?author=ci",
+                "{\"changes\": [{\"item\": \"shared/db.yml\", \"delete\": true}]}")
+            .statusCode(201)
+            .extract()
+            .path("number");
+    warns(
+        given().get(Http.API + "/namespaces/" + namespace + "/change-requests/" + number).then(),
+        "includes 'shared/db.yml'");
+  }
+
+  @Test
   void aTransferIsCheckedAsAWhole() {
     String source = Http.namespace();
     Http.put(source, "billing.yml", "muster.include: shared/db.yml");
