@@ -46,7 +46,7 @@ export function PropertyMatrix({
     {
       name: "Key",
       cell: ({ key }) => (
-        <span className="muster-mono" title={key}>
+        <span className="muster-mono application-key" title={key}>
           {key}
         </span>
       ),

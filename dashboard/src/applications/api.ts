@@ -4,6 +4,7 @@ import { pathIn } from "../api/namespaces";
 import { pathOf, segmentOf } from "../configs/item/api";
 import type { ReportPage } from "../configs/item/reports";
 import { useAsk } from "../configs/requests/useAsk";
+import { showWarnings } from "../configs/warnings";
 import type { Configuration } from "../effective/api";
 import { notify } from "../ui/notices";
 import { AUTHOR } from "../ui/stored";
@@ -79,7 +80,7 @@ export function usePropertyWrite(
       const property = { key, line, value, delete: value === undefined };
       return request({ base: revision, ...(content ? { content } : { property }) }, message);
     }
-    await call(
+    const { data } = await call(
       value === undefined ? "DELETE" : "PUT",
       pathOf(content ? "configs" : "properties", id),
       {
@@ -90,6 +91,7 @@ export function usePropertyWrite(
       },
     );
     notify(`Published ${id.name}`);
+    showWarnings(data);
     await client.invalidateQueries({ queryKey: ["effective"] });
   };
 }

@@ -19,7 +19,7 @@ export function Comments({ comments = [] }: { comments: RequestDetail["comments"
           {comments.map(({ by, at, version, action, message }, index) => (
             <li key={index}>
               <p className="muster-subtle">
-                <b>{displayName(by)}</b> {VERBS[action] ?? "commented on"} version {version}{" "}
+                <b>{displayName(by)}</b> {VERBS[action] ?? "commented on"} version {version} ·{" "}
                 <When at={at} />
               </p>
               <p className="muster-message">{message}</p>

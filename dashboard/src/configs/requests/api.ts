@@ -3,6 +3,7 @@ import { ApiProblem, call, get, type Options, type Schemas } from "../../api/htt
 import { pathIn, useNamespaces } from "../../api/namespaces";
 import { useMe } from "../../api/me";
 import { AUTHOR, useStored } from "../../ui/stored";
+import { showWarnings } from "../warnings";
 
 export type Request = Schemas["RequestLine"];
 export type RequestDetail = Schemas["RequestShown"];
@@ -86,8 +87,9 @@ export function useRequestWrites(namespace: string) {
     const path = pathIn(namespace, `change-requests${rest}`);
     const query = { author: AUTHOR.get(), ...options.query };
     try {
-      return (await call<Schemas["RequestWritten"]>(method, path, { ...options, query })).data
-        .number;
+      const { data } = await call<Schemas["RequestWritten"]>(method, path, { ...options, query });
+      showWarnings(data);
+      return data.number;
     } finally {
       // Reload after an error too: it may be due to a newer version.
       await client.invalidateQueries({ queryKey: keyOf(namespace) });
