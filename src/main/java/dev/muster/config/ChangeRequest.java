@@ -168,6 +168,13 @@ public record ChangeRequest(
     return node == null ? null : read(name(number), node);
   }
 
+  /** Whether a tree node holds the plain text of a requested item that has become secret. */
+  public static boolean holdsSecret(State state, Path path, Node node) {
+    return path.depth() == ALL.depth() + 3
+        && path.isAtOrUnder(ALL)
+        && Item.of(path.name(), node).becameSecret(state, path.segment(ALL.depth()));
+  }
+
   /** Decodes a request from its node. */
   public static ChangeRequest read(String name, Node node) {
     PSortedMap<String, String> attributes = node.attributes();

@@ -434,6 +434,24 @@ class ChangeRequestsTest {
   }
 
   @Test
+  void theFirstSecretsOfANamespaceShareOneNewDataKey() {
+    Secrets secrets = new Secrets(Keys.of("a"));
+    MetadataChange secret = new MetadataChange(null, null, null, true);
+    List<Wish> both =
+        List.of(
+            new Wish("x", content("x"), secret, null, null),
+            new Wish("y", content("y"), secret, null, null));
+    new ChangeRequests(ledger, secrets).create("n", both, "ann", ANN).join();
+    assertEquals(
+        List.of("x", "y"),
+        find(1).items().stream()
+            .map(
+                item ->
+                    secrets.open(ledger.local(), "n", item.name(), item.content().data()).utf8())
+            .toList());
+  }
+
+  @Test
   void rebasingEncryptsContentWhoseItemBecameSecret() {
     Secrets secrets = new Secrets(Keys.of("a"));
     ChangeRequests some = new ChangeRequests(ledger, secrets);

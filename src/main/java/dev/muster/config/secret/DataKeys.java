@@ -145,7 +145,16 @@ public final class DataKeys {
   }
 
   /** The key to seal by: the newest, or one that is made with what it seals. */
-  DataKey current(State state, String namespace) {
+  DataKey current(State state, String namespace, List<Change> pending) {
+    // An earlier item of the same transaction may already be creating the key.
+    for (Change change : pending) {
+      if (change instanceof Change.Create create && create.path().parent().equals(of(namespace))) {
+        String master = create.attributes().getOrDefault(MASTER, "");
+        byte[] key = masters.unwrap(master, create.data().array(), context(create.path()));
+        return new DataKey(
+            Integer.parseInt(create.path().name()), Bytes.wrap(key), List.of(), List.of());
+      }
+    }
     Node all = state.tree().find(of(namespace));
     int newest =
         all == null || all.children().isEmpty() ? 0 : Integer.parseInt(all.children().lastKey());

@@ -46,7 +46,7 @@ public final class Secrets {
       List<Guard> guards,
       List<Change> changes) {
     Limits.atMost("secret.bytes", clear.length(), BYTES_MAX, "bytes");
-    DataKeys.DataKey key = keys.current(state, namespace);
+    DataKeys.DataKey key = keys.current(state, namespace, changes);
     guards.addAll(key.guards());
     changes.addAll(key.changes());
     int length = Integer.BYTES + clear.length();

@@ -1,6 +1,7 @@
 package dev.muster.door.rest;
 
 import dev.muster.access.Users;
+import dev.muster.config.ChangeRequest;
 import dev.muster.config.secret.DataKeys;
 import dev.muster.core.Bytes;
 import dev.muster.core.Event;
@@ -129,8 +130,15 @@ public class TreeResource {
                 path,
                 node -> node.stat().modifiedRevision(),
                 node ->
-                    data(
-                        state, node, InstanceMasking.visibleData(admission, context, path, node))));
+                    ChangeRequest.holdsSecret(state, path, node)
+                        ? Problems.answer(
+                            new Problem(
+                                Code.NOT_ALLOWED,
+                                "The content is hidden because its item is secret."))
+                        : data(
+                            state,
+                            node,
+                            InstanceMasking.visibleData(admission, context, path, node))));
   }
 
   private interface OfNode<T> {

@@ -213,6 +213,11 @@ class ChangeRequestResourceTest {
                 .body("changes[0].secret", equalTo(true))
                 .body(not(containsString("max:")));
     assertHidden.run();
+    String node =
+        "/tree/muster/change-requests"
+            + namespace.substring(namespace.lastIndexOf('/'))
+            + "/r0000000001/web%252Flimits.yaml";
+    as(admin).urlEncodingEnabled(false).get(Http.API + node).then().statusCode(403);
     as(admin).delete(namespace + "/configs/web/limits.yaml").then().statusCode(200);
     assertHidden.run();
     act(ann, request, "rebase").statusCode(200);
