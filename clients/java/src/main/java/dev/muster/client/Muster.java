@@ -115,6 +115,11 @@ public final class Muster implements AutoCloseable {
     return new MusterBuilder();
   }
 
+  /** The name that identifies this client in rollouts and delivery reports. */
+  public String clientName() {
+    return parts.clientName;
+  }
+
   public String namespace() {
     return parts.namespace;
   }

@@ -39,7 +39,10 @@ final class AutoRegistration {
         new ManagedInstance(
             connection.client(),
             settings.service(),
-            () -> settings.localInstance(connection.servers()));
+            () ->
+                settings
+                    .localInstance(connection.servers())
+                    .withMetadata("muster.client", connection.client().clientName()));
 
     Thread monitor =
         new Thread(
