@@ -16,11 +16,12 @@ export function useFolderActions(namespace: string, folder: string) {
   // Transfers need permission on all items of a namespace, even for one folder.
   const canRead = (name: string) => can("read", resourceIn(name, "configs"));
   const canWrite = (name: string) => canRead(name) && can("publish", resourceIn(name, "configs"));
+  const copyTargets = namespaces.filter(({ name }) => name !== namespace && canWrite(name));
   return {
     canCreate: canWithin("publish", resourceIn(namespace, "configs", folder)),
     canExport: canRead(namespace),
     canImport: canWrite(namespace) && !isReviewed,
-    canCopy:
-      canRead(namespace) && namespaces.some(({ name }) => name !== namespace && canWrite(name)),
+    canCopy: canRead(namespace) && copyTargets.length > 0,
+    copyTargets,
   };
 }

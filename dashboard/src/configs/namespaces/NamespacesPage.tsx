@@ -102,15 +102,14 @@ function Namespaces({
       },
       {
         name: "Description",
-        width: "minmax(8rem, 2fr)",
+        width: "minmax(12rem, 3fr)",
         wideOnly: true,
-        cell: ({ description }) => <span title={description}>{description}</span>,
-      },
-      {
-        name: "Status",
-        width: "13rem",
-        wideOnly: true,
-        cell: (namespace) => <NamespaceLabels namespace={namespace} />,
+        cell: (namespace) => (
+          <>
+            <NamespaceLabels namespace={namespace} />{" "}
+            <span title={namespace.description}>{namespace.description}</span>
+          </>
+        ),
       },
       {
         name: "Items",

@@ -1,8 +1,9 @@
 import { FormGroup, FormSelect, FormSelectOption, Switch, TextInput } from "@patternfly/react-core";
 import { useState } from "react";
-import { pathIn, useNamespaces } from "../../api/namespaces";
+import { pathIn } from "../../api/namespaces";
 import { useLater } from "../../ui/useLater";
 import { prefixOf } from "../names";
+import { useFolderActions } from "../permissions";
 import { TransferDialog } from "./TransferDialog";
 
 /** Copies items to another namespace. */
@@ -19,7 +20,7 @@ export function CopyDialog({
   const [prefix, setPrefix] = useState(prefixOf(folder));
   const [mirror, setMirror] = useState(false);
   const laterPrefix = useLater(prefix, 400);
-  const others = (useNamespaces().data ?? []).filter(({ name }) => name !== namespace);
+  const { copyTargets } = useFolderActions(namespace, folder);
   const order =
     target === ""
       ? undefined
@@ -32,7 +33,7 @@ export function CopyDialog({
       <FormGroup label="Destination namespace" fieldId="copy-target">
         <FormSelect id="copy-target" value={target} onChange={(_, value) => setTarget(value)}>
           <FormSelectOption value="" label="Select a namespace" isPlaceholder />
-          {others.map(({ name }) => (
+          {copyTargets.map(({ name }) => (
             <FormSelectOption key={name} value={name} label={name} />
           ))}
         </FormSelect>

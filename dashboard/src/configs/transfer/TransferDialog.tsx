@@ -16,6 +16,7 @@ import type { ApiProblem } from "../../api/http";
 import { ProblemAlert } from "../../ui/Loaded";
 import { notify } from "../../ui/notices";
 import { counted } from "../../ui/numbers";
+import { showWarnings } from "../warnings";
 import { apply, keyOf, plan, type Order, type Transfer } from "./api";
 import { Review } from "./Review";
 
@@ -53,6 +54,7 @@ export function TransferDialog({
     },
     onSuccess: (done) => {
       notify(`${counted(changesOf(done), "item")} changed in ${done.namespace}`);
+      showWarnings(done);
       onClose();
     },
     // What has been done meanwhile, here or by others, is told by a new plan.
