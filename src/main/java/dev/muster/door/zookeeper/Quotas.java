@@ -59,7 +59,7 @@ final class Quotas {
     if (limited == null) {
       return false;
     }
-    Node used = state.tree().find(limited);
+    Node used = state.tree().find(ClientPaths.toTree(state, limited));
     long count = used == null ? 0 : used.subtreeNodes();
     long length = used == null ? 0 : used.subtreeDataBytes();
     return (nodes != 0 && refuses(limited, limits, "count", "countHardLimit", count + nodes))
@@ -100,7 +100,8 @@ final class Quotas {
     for (int i = 0; i < depth; i++) {
       limited = limited.child(path.segment(Names.QUOTA.depth() + i));
     }
-    boolean isHidden = Shown.isSecret(limited) || !visitor.may(Verb.READ, limited);
+    limited = ClientPaths.toTree(state, limited);
+    boolean isHidden = Shown.isHidden(limited) || !visitor.may(Verb.READ, limited);
     Node used = isHidden ? null : state.tree().find(limited);
     long count = used == null ? 0 : used.subtreeNodes();
     long bytes = used == null ? 0 : used.subtreeDataBytes();

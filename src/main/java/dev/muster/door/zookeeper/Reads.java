@@ -1,5 +1,6 @@
 package dev.muster.door.zookeeper;
 
+import dev.muster.config.Namespaces;
 import dev.muster.access.Verb;
 import dev.muster.core.Acl;
 import dev.muster.core.Bytes;
@@ -126,7 +127,7 @@ final class Reads {
 
   /** The node, if the client may read it. */
   private Node present(@Nullable String text, int permissions) {
-    Path path = text == null ? null : Names.parse(text);
+    Path path = ClientPaths.resolve(state, text);
     if (path != null) {
       caller.visitor().demand(Verb.READ, path, "read");
     }
@@ -135,7 +136,7 @@ final class Reads {
 
   /** The node, if the client may read it or something below: it has to find its way there. */
   private Node seen(@Nullable String text) {
-    Path path = text == null ? null : Names.parse(text);
+    Path path = ClientPaths.resolve(state, text);
     if (path != null) {
       caller.visitor().demandSight(path);
     }
@@ -143,7 +144,7 @@ final class Reads {
   }
 
   private Node find(@Nullable Path path, int permissions) {
-    Node node = path == null || Shown.isSecret(path) ? null : state.tree().find(path);
+    Node node = path == null || Shown.isHidden(path) ? null : state.tree().find(path);
     if (path == null || node == null) {
       throw new RequestException(ErrorCode.NO_NODE);
     }
@@ -159,7 +160,7 @@ final class Reads {
       throw new RequestException(ErrorCode.BAD_ARGUMENTS);
     }
     try {
-      Node node = seen(path);
+      Node node = existing(path);
       watchData(path, request.getWatch());
       return new ExistsResponse(Stats.of(node));
     } catch (RequestException absent) {
@@ -168,6 +169,22 @@ final class Reads {
       }
       throw absent;
     }
+  }
+
+  /**
+   * As {@link #seen}, but ignores the ACL of a shared root once there are namespaces. Clients check
+   * each ancestor before they register, so that ACL would lock them out of every namespace.
+   */
+  private Node existing(String text) {
+    Path path = Names.parse(text);
+    if (path != null && ClientPaths.isSharedRoot(path) && caller.visitor().sees(path)) {
+      Node root = state.tree().find(path);
+      Node namespaces = state.tree().find(Namespaces.ALL);
+      if (root != null && namespaces != null && !namespaces.children().isEmpty()) {
+        return root;
+      }
+    }
+    return seen(text);
   }
 
   private GetDataResponse data(GetDataRequest request) {
@@ -201,12 +218,8 @@ final class Reads {
     if (watched && watches != null) {
       watches.children.add(text, caller, WatchMode.ONCE);
     }
-    Path path = Path.of(text.isEmpty() ? "/" : text);
-    List<String> names = Shown.children(path, node);
-    if (!caller.visitor().may(Verb.READ, path)) {
-      names.removeIf(name -> !caller.visitor().sees(path.child(name)));
-    }
-    return names;
+    Path path = ClientPaths.toTree(state, Path.of(text.isEmpty() ? "/" : text));
+    return Shown.children(path, node, caller.visitor());
   }
 
   private Record acl(GetACLRequest request) {
@@ -229,8 +242,9 @@ final class Reads {
     List<String> paths = new ArrayList<>();
     if (session != null) {
       for (Path owned : session.ephemerals()) {
-        if (owned.toString().startsWith(prefix)) {
-          paths.add(owned.toString());
+        String path = ClientPaths.toClient(owned).toString();
+        if (path.startsWith(prefix)) {
+          paths.add(path);
         }
       }
     }

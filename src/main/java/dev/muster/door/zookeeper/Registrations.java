@@ -38,6 +38,7 @@ final class Registrations {
   boolean isNewService(Path path, byte @Nullable [] data, Life life) {
     if (path.depth() != InstanceKey.SERVICE_DEPTH
         || !path.isAtOrUnder(InstanceKey.SERVICES)
+        || !ClientPaths.isNamespace(state, path.segment(1))
         || !life.equals(Life.container())
         || (data != null && data.length > 0)) {
       return false;

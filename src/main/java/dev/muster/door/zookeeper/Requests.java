@@ -243,7 +243,7 @@ final class Requests {
   }
 
   private void sync(int xid, @Nullable String path) {
-    Path asked = path == null ? null : Names.parse(path);
+    Path asked = ClientPaths.resolve(door.ledger().local(), path);
     if (!connection.visitor().sees(asked == null ? Path.ROOT : asked)) {
       pipeline.read(() -> answer(xid, ErrorCode.NO_AUTH, null)); // it costs the cluster an entry
       return;

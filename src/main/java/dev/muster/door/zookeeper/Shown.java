@@ -1,5 +1,6 @@
 package dev.muster.door.zookeeper;
 
+import dev.muster.access.Verb;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
@@ -18,7 +19,7 @@ final class Shown {
   private Shown() {}
 
   /** Whether a path is shown to nobody, ever. */
-  static boolean isSecret(Path path) {
+  static boolean isHidden(Path path) {
     return !path.isRoot() && (NEVER.contains(path.segment(0)) || isAside(path));
   }
 
@@ -30,13 +31,13 @@ final class Shown {
   private static boolean isAside(Path path) {
     return path.depth() > InstanceKey.SERVICE_DEPTH
         && path.isAtOrUnder(InstanceKey.SERVICES)
-        && !InstanceKey.isId(path.segment(InstanceKey.SERVICE_DEPTH));
+        && !InstanceKey.isId(path.segment(InstanceKey.SERVICE_DEPTH)) && !ClientPaths.isEscaped(path);
   }
 
   /** The node of that name, if there is one that may be shown. */
   static @Nullable Node find(State state, String text) {
-    Path path = Names.parse(text);
-    return path == null || isSecret(path) ? null : state.tree().find(path);
+    Path path = ClientPaths.resolve(state, text);
+    return path == null || isHidden(path) ? null : state.tree().find(path);
   }
 
   static long nodesBelowRoot(Node root) {
@@ -47,11 +48,15 @@ final class Shown {
     return nodes;
   }
 
-  /** The names of a node's children. */
-  static List<String> children(Path path, Node node) {
+  /** Returns the names of the children that the client may see, as it knows them. */
+  static List<String> children(Path path, Node node, Visitor visitor) {
     List<String> names = new ArrayList<>(node.children().keySet());
+    if (!visitor.may(Verb.READ, path)) {
+      names.removeIf(name -> !visitor.sees(path.child(name)));
+    }
     if (path.isRoot() || isService(path)) {
-      names.removeIf(name -> isSecret(path.child(name)));
+      names.removeIf(name -> isHidden(path.child(name)));
+      names.replaceAll(name -> ClientPaths.toClient(path.child(name)).name());
     }
     return names;
   }

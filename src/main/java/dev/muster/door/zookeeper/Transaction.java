@@ -181,41 +181,44 @@ final class Transaction {
       throw new RequestException(ErrorCode.BAD_ARGUMENTS);
     }
     Acl rules = Acls.read(acl, credentials.knownAs());
-    Path parent = Names.parse(text.substring(0, slash));
-    if (parent == null || Shown.isSecret(parent)) {
+    Path parent = ClientPaths.resolve(state, text.substring(0, slash));
+    if (parent == null || Shown.isHidden(parent)) {
       throw new RequestException(ErrorCode.NO_NODE);
     }
-    Path wished = parent.beginning(text.substring(slash + 1));
     boolean sequential = isSequential(flags);
-    demand(sequential ? parent.beginning(wished.name() + FIRST_NUMBER) : wished, PUT);
-    // Where there are no namespaces yet, others may have use for their branches: all others.
-    boolean isFree =
-        !sequential
-            && !life.isEphemeral()
-            && (wished.equals(Namespaces.CONFIG) || wished.equals(InstanceKey.SERVICES));
-    if (InstanceKey.isInstance(wished) || registrations.isNewService(wished, data, life)) {
-      require(new Guard.Exists(Namespaces.path(wished.segment(1))), ErrorCode.NO_AUTH);
-    } else if (!isFree) {
-      refuseReserved(wished);
+    String suffix = sequential ? FIRST_NUMBER : "";
+    Path named = child(parent, text.substring(slash + 1) + suffix);
+    demand(named, PUT);
+    if (InstanceKey.isInstance(named) || registrations.isNewService(named, data, life)) {
+      require(new Guard.Exists(Namespaces.path(named.segment(1))), ErrorCode.NO_AUTH);
+    } else if (life.isEphemeral() && ClientPaths.isSharedRoot(named)) {
+      throw new RequestException(
+          ErrorCode.NO_AUTH, named + " holds namespaces, so it cannot be ephemeral.");
+    } else {
+      refuseReserved(named);
     }
     permitted(parent, Acl.CREATE);
-    Path path = Names.parseStrictly(sequential ? text + "0" : text);
-    if (path == null) {
-      throw new RequestException(ErrorCode.BAD_ARGUMENTS);
-    }
-    if (sequential) {
-      path = wished;
-    }
-    if (path.isRoot()) {
+    if (text.equals("/") && !sequential) {
       throw new RequestException(ErrorCode.NODE_EXISTS);
     }
+    // Escaping can take a valid path over the length limit.
+    if (Names.parseStrictly(text + suffix) == null
+        || (ClientPaths.isEscaped(named) && Names.parse(named.toString()) == null)) {
+      throw new RequestException(ErrorCode.BAD_ARGUMENTS);
+    }
+    Path path = parent.beginning(named.name().substring(0, named.name().length() - suffix.length()));
     Change.Create create =
-        InstanceKey.isInstance(path)
+        InstanceKey.isInstance(named)
             ? registrations.create(path, data, life, sequential)
             : new Change.Create(path, bytes(data), TreePMap.empty(), life, sequential);
-    boolean isOpen = isFree || rules.equals(Acl.OPEN);
-    main(isOpen ? create : create.with(Acl.ATTRIBUTE, rules.toString()));
+    main(rules.equals(Acl.OPEN) ? create : create.with(Acl.ATTRIBUTE, rules.toString()));
     demandQuota(sequential ? parent : path, create.data().length(), 1);
+  }
+
+  /** Returns the tree path of the child that a client calls {@code name}, which may be invalid. */
+  private Path child(Path parent, String name) {
+    Path child = parent.beginning(name);
+    return ClientPaths.isEscaped(parent) ? child : ClientPaths.toTree(state, child);
   }
 
   private void delete(DeleteRequest request) {
@@ -226,16 +229,16 @@ final class Transaction {
         || Names.isSpecial(text)) {
       throw new RequestException(ErrorCode.BAD_ARGUMENTS);
     }
-    Path parent = Names.parse(text.substring(0, text.lastIndexOf('/')));
-    if (parent == null || Shown.isSecret(parent)) {
+    Path parent = ClientPaths.resolve(state, text.substring(0, text.lastIndexOf('/')));
+    if (parent == null || Shown.isHidden(parent)) {
       throw new RequestException(ErrorCode.NO_NODE);
     }
-    Path wished = parent.beginning(text.substring(text.lastIndexOf('/') + 1));
+    Path wished = child(parent, text.substring(text.lastIndexOf('/') + 1));
     demand(wished, "node.delete");
     refuseReservedButInstances(wished);
     permitted(parent, Acl.DELETE);
-    Path path = Names.parse(text);
-    if (path == null || Shown.isSecret(path)) {
+    Path path = ClientPaths.resolve(state, text);
+    if (path == null || Shown.isHidden(path)) {
       throw new RequestException(ErrorCode.NO_NODE);
     }
     version(path, request.getVersion());
@@ -270,7 +273,7 @@ final class Transaction {
   }
 
   private void demandQuota(Path path, int moreBytes, int moreNodes) {
-    if (Quotas.areSet(state) && quotas.refuses(state, path, moreBytes, moreNodes)) {
+    if (Quotas.areSet(state) && quotas.refuses(state, ClientPaths.toClient(path), moreBytes, moreNodes)) {
       throw new RequestException(ErrorCode.QUOTA_EXCEEDED, "Quota exceeded on " + path);
     }
   }
@@ -300,12 +303,13 @@ final class Transaction {
     visitor.demand(isOfService ? Verb.REGISTER : Verb.WRITE, path, action);
   }
 
-  private static Path parse(@Nullable String text) {
+  private Path parse(@Nullable String text) {
     Path path = text == null ? null : Names.parseStrictly(text);
     if (path == null) {
       throw new RequestException(ErrorCode.BAD_ARGUMENTS);
     }
-    if (Shown.isSecret(path)) {
+    path = ClientPaths.toTree(state, path);
+    if (Shown.isHidden(path)) {
       throw new RequestException(ErrorCode.NO_NODE);
     }
     return path;
@@ -316,14 +320,17 @@ final class Transaction {
    * the namespaces: others, such as Kafka and Dubbo, keep something there as well.
    */
   private void refuseReserved(Path path) {
-    if (!Branches.isReserved(path)) {
+    if (!Branches.isReserved(path) || ClientPaths.isSharedRoot(path)) {
       return;
     }
     if (!isOfNamespace(path)) {
       throw new RequestException(ErrorCode.NO_AUTH, "ZooKeeper clients cannot write to " + path);
     }
     if (Namespaces.isName(path.segment(1))) {
-      require(new Guard.Absent(Namespaces.path(path.segment(1))), ErrorCode.NO_AUTH);
+      // If this node has not seen the namespace yet, a retry may be a valid registration.
+      boolean isRetryable =
+          path.isAtOrUnder(InstanceKey.SERVICES) && !Namespaces.exists(state, path.segment(1));
+      require(new Guard.Absent(Namespaces.path(path.segment(1))), isRetryable ? ErrorCode.OPERATION_TIMEOUT : ErrorCode.NO_AUTH);
     }
   }
 
@@ -332,7 +339,7 @@ final class Transaction {
     return path.depth() > 1
         && (path.isAtOrUnder(Namespaces.CONFIG)
             || (path.isAtOrUnder(InstanceKey.SERVICES)
-                && path.depth() <= InstanceKey.SERVICE_DEPTH)); // below are instances alone
+                && (path.depth() <= InstanceKey.SERVICE_DEPTH || ClientPaths.isEscaped(path))));
   }
 
   private void refuseReservedButInstances(Path path) {
@@ -458,7 +465,7 @@ final class Transaction {
 
   private static MultiRecord.Result result(
       int type, Reply.Outcome outcome, @Nullable Bytes data, @Nullable Event event) {
-    String path = outcome.path().toString();
+    String path = ClientPaths.toClient(outcome.path()).toString();
     Stat stat =
         event == null
             ? stat(outcome, data)

@@ -1,5 +1,6 @@
 package dev.muster.door.zookeeper;
 
+import java.util.stream.Stream;
 import dev.muster.access.AccessException;
 import dev.muster.access.Address;
 import dev.muster.access.ClientCertificate;
@@ -103,7 +104,7 @@ final class Visitor {
   boolean may(Verb verb, Path path) {
     Rights rights = standing().rights();
     return rights == Rights.ALL
-        || rights.give(verb, TreeAddresses.of(path.segments()))
+        || rights.give(verb, grantAddress(path))
         || (verb == Verb.READ && isOfEverybody(path));
   }
 
@@ -121,8 +122,16 @@ final class Visitor {
   boolean sees(Path path) {
     Rights rights = standing().rights();
     return rights == Rights.ALL
-        || rights.leadTo(Verb.READ, TreeAddresses.of(path.segments()))
+        || rights.leadTo(Verb.READ, grantAddress(path))
         || isOfEverybody(path);
+  }
+
+  /** Returns the address that grants use for a tree path. A client's /history is plain tree data. */
+  private static Address grantAddress(Path path) {
+    Path known = ClientPaths.toClient(path);
+    return known.isAtOrUnder(ClientPaths.HISTORY)
+        ? new Address(Stream.concat(Stream.of("tree"), known.segments().stream()).toList())
+        : TreeAddresses.of(known.segments());
   }
 
   /** What all clients expect to find holds nothing of anybody's; quotas name what there is. */
@@ -133,7 +142,7 @@ final class Visitor {
 
   private RequestException refused(Verb verb, Path path, String action) {
     if (verb != Verb.READ || !named().name().isEmpty()) { // strangers look around
-      Address where = TreeAddresses.of(path.segments());
+      Address where = grantAddress(path);
       visitors.tell(
           attempt(
               action,

@@ -180,7 +180,7 @@ final class WatchRequests {
 
   private static void tell(
       Watches.Watcher client, int type, String path, @Nullable Node node, State state) {
-    Path parsed = Names.parse(path);
+    Path parsed = ClientPaths.resolve(state, path);
     Acl acl = node == null ? Acl.OPEN : Acl.of(node);
     if (parsed == null || client.mayHear(parsed, acl)) {
       client.tell(state.revision(), Watches.encode(type, path, -1));

@@ -53,14 +53,14 @@ final class Watches {
   /** Tells of events, which lead to the state. */
   void fire(List<Event> events, State after) {
     for (Event event : events) {
-      if (!Shown.isSecret(event.path())) {
+      if (!Shown.isHidden(event.path())) {
         fire(event, after);
       }
     }
   }
 
   private void fire(Event event, State after) {
-    String path = event.path().toString();
+    String path = ClientPaths.toClient(event.path()).toString();
     long revision = event.revision();
     Node node = event.node();
     switch (event.type()) {
@@ -90,7 +90,7 @@ final class Watches {
   private void fireParent(Path child, long revision, State after) {
     Path parent = child.parent();
     tell(
-        children.trigger(parent.toString()),
+        children.trigger(ClientPaths.toClient(parent).toString()),
         CHILDREN_CHANGED,
         parent,
         revision,
@@ -109,7 +109,7 @@ final class Watches {
     byte @Nullable [] frame = null;
     for (Watcher watcher : told) {
       if (watcher.mayHear(path, acl)) {
-        frame = frame == null ? encode(type, path.toString(), revision) : frame;
+        frame = frame == null ? encode(type, ClientPaths.toClient(path).toString(), revision) : frame;
         watcher.tell(revision, frame);
       }
     }

@@ -189,7 +189,7 @@ final class Words {
         owners++;
         text.append("0x%x:\n".formatted(session.id()));
         session.ephemerals().stream()
-            .filter(anybody::sees)
+            .filter(anybody::sees).map(ClientPaths::toClient)
             .forEach(path -> text.append('\t').append(path).append('\n'));
       }
     }

@@ -13,10 +13,17 @@ final class Comparison {
 
   private final Contestant model;
   private final Contestant judged;
+  private final String parent;
   private long runs = System.currentTimeMillis();
   private long shrinkUntilNanos;
 
   Comparison(Contestant model, Contestant judged) {
+    this(model, judged, "");
+  }
+
+  /** Runs the steps under {@code parent}, which must exist on both servers. */
+  Comparison(Contestant model, Contestant judged, String parent) {
+    this.parent = parent;
     this.model = model;
     this.judged = judged;
   }
@@ -47,7 +54,7 @@ final class Comparison {
   }
 
   private Optional<Difference> difference(List<Step> steps) {
-    String root = "/run-" + ++runs + "/top";
+    String root = parent + "/run-" + ++runs + "/top";
     CompletableFuture<List<String>> expected =
         CompletableFuture.supplyAsync(() -> Run.of(steps, model, root));
     List<String> actual = Run.of(steps, judged, root);

@@ -1,5 +1,6 @@
 package dev.muster.door.zookeeper;
 
+import dev.muster.discovery.ServiceSettings;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -299,12 +300,30 @@ class CuratorDiscoveryTest {
   }
 
   @Test
-  void aNamespaceHasToBeThere() throws Exception {
-    try (ServiceDiscovery<Payload> lost = discovery(client, "/services/nowhere")) {
-      assertThrows(
-          KeeperException.NoAuthException.class, () -> lost.registerService(instance(8080)));
-      assertNull(client.checkExists().forPath("/services/nowhere"), "nothing is left of it");
+  void registrationsOutsideNamespacesStayOutOfTheCatalog() throws Exception {
+    try (ServiceDiscovery<Payload> own = discovery(client, "/services/own")) {
+      ServiceInstance<Payload> instance = instance(8080);
+      own.registerService(instance);
+      assertEquals(List.of(instance), List.copyOf(own.queryForInstances("payment")));
+      client.create().forPath("/services/own/payment/.service", new byte[1]);
+      Node service = door.ledger.local().tree().find(InstanceKey.servicePath("own", "payment"));
+      assertEquals(0, InstanceKey.count(service));
+      assertEquals(ServiceSettings.DEFAULT, ServiceSettings.of(service));
     }
+  }
+
+  @Test
+  void namespacesStayUsableUnderAProtectedRoot() throws Exception {
+    ZooKeeper owner = door.connect();
+    owner.addAuthInfo("digest", "owner:secret".getBytes(UTF_8));
+    owner.setACL("/services", Ids.CREATOR_ALL_ACL, -1);
+    assertNotNull(client.checkExists().forPath("/services"));
+    assertThrows(KeeperException.NoAuthException.class, () -> client.getData().forPath("/services"));
+    assertThrows(KeeperException.NoAuthException.class, () -> owner.delete("/services/shop", -1));
+    assertThrows(KeeperException.NotEmptyException.class, () -> owner.delete("/services", -1));
+    curators.registerService(instance(8080));
+    assertEquals(8080, catalogued().port());
+    assertEquals(1, curators.queryForInstances("payment").size());
   }
 
   @Test
@@ -344,16 +363,12 @@ class CuratorDiscoveryTest {
   void nothingElseIsWrittenAmongTheServices() throws Exception {
     curators.registerService(instance(8080));
     ZooKeeper raw = door.connect();
-    for (String free : List.of("/services/other", "/services/other/x")) {
-      raw.create(free, new byte[1], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-    }
     for (String path :
         List.of(
             "/services/shop/payment/.service",
             "/services/shop/payment/p1/x",
             "/services/shop/other",
-            "/services/other/x/.service",
-            "/services/other/x/p1")) {
+            "/services/shop/payment/.zk-p2")) {
       assertThrows(
           KeeperException.NoAuthException.class,
           () -> raw.create(path, new byte[1], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),

@@ -1,5 +1,6 @@
 package dev.muster.door.zookeeper;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
@@ -68,6 +69,26 @@ class DifferentialTest {
     new Comparison(zookeeper, judged)
         .of(new Generator(seed, GROUPS).steps(STEPS))
         .ifPresent(difference -> fail("seed " + seed + "\n" + difference));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/config", "/services", "/history"})
+  void matchesUnderPathsThatMusterAlsoUses(String parent) throws IOException {
+    for (Contestant server : List.of(zookeeper, judged)) {
+      try (ClientSession session = new ClientSession(server.address(), parent)) {
+        session.connect();
+        for (String path : List.of("/", RawRequest.QUOTA + "/")) {
+          RawRequest create = RawRequest.create(path, null, AccessLists.OPEN, 0, false);
+          int error = session.exchange(List.of(create)).get(0).header().getErr();
+          assertTrue(error == ErrorCode.OK || error == ErrorCode.NODE_EXISTS, "error " + error);
+        }
+        session.exchange(List.of(RawRequest.closeSession()));
+      }
+    }
+    Comparison comparison = new Comparison(zookeeper, judged, parent);
+    for (long seed = 1; seed <= Long.getLong("muster.differential.seeds", 8); seed++) {
+      assertEquals(Optional.empty(), comparison.of(new Generator(seed, GROUPS).steps(STEPS)));
+    }
   }
 
   @Test

@@ -301,4 +301,15 @@ class VisitorsTest {
     WatchedEvent event = events.poll(20, TimeUnit.SECONDS);
     return event == null ? "none" : event.getPath();
   }
+
+  @Test
+  void clientHistoryNeedsATreeGrant() throws Exception {
+    ZooKeeper owner = door.connect();
+    show(owner, token("jobs", grant("/tree/history", Verb.READ, Verb.WRITE)));
+    owner.create("/history", new byte[] {'x'}, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    assertEquals("x", read(owner, "/history"));
+    ZooKeeper other = door.connect();
+    show(other, token("configs", grant("/namespaces", Verb.READ)));
+    assertThrows(KeeperException.NoAuthException.class, () -> read(other, "/history"));
+  }
 }

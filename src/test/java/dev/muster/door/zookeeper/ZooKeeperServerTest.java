@@ -1,5 +1,9 @@
 package dev.muster.door.zookeeper;
 
+import static org.junit.jupiter.api.Assertions.assertSame;
+import dev.muster.core.Node;
+import org.apache.zookeeper.AddWatchMode;
+import org.junit.jupiter.api.function.Executable;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -72,7 +76,7 @@ class ZooKeeperServerTest {
       assertThrows(
           KeeperException.NoAuthException.class,
           () -> client.create(ITEM + "/x", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
-      assertThrows(KeeperException.NoAuthException.class, () -> client.delete("/config", -1));
+      assertThrows(KeeperException.NotEmptyException.class, () -> client.delete("/config", -1));
     }
   }
 
@@ -88,16 +92,54 @@ class ZooKeeperServerTest {
     }
   }
 
-  /** Otherwise the first client could keep all others out. */
   @Test
-  void nobodyOwnsABranchThatIsForAll() throws Exception {
+  void sharedRootsEnforceTheirAcl() throws Exception {
     try (LocalDoor door = new LocalDoor()) {
-      ZooKeeper first = door.connect();
-      first.addAuthInfo("digest", "first:secret".getBytes(StandardCharsets.UTF_8));
-      first.create("/services", null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
-      ZooKeeper other = door.connect();
-      other.create("/services/app", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-      assertEquals(List.of("app"), other.getChildren("/services", false));
+      ZooKeeper owner = door.connect();
+      owner.addAuthInfo("digest", "owner:secret".getBytes(StandardCharsets.UTF_8));
+      ZooKeeper anonymous = door.connect();
+      for (String root : List.of("/config", "/services")) {
+        owner.create(root, null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+        owner.create(root + "/a", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        for (Executable denied : List.<Executable>of(
+            () -> anonymous.delete(root + "/a", -1),
+            () -> anonymous.create(root + "/b", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
+            () -> anonymous.getChildren(root, false),
+            () -> anonymous.setData(root, null, -1),
+            () -> anonymous.setACL(root, Ids.OPEN_ACL_UNSAFE, -1))) {
+          assertThrows(KeeperException.NoAuthException.class, denied, root);
+        }
+        owner.setData(root, new byte[] {7}, 0);
+        owner.setACL(root, Ids.OPEN_ACL_UNSAFE, 0);
+        assertArrayEquals(new byte[] {7}, anonymous.getData(root, false, null));
+        anonymous.delete(root + "/a", -1);
+        owner.delete(root, 1);
+        assertNull(owner.exists(root, false));
+      }
+    }
+  }
+
+  @Test
+  void clientHistoryIsSeparateFromConfigHistory() throws Exception {
+    try (LocalDoor door = new LocalDoor()) {
+      ZooKeeper client = door.connect();
+      BlockingQueue<WatchedEvent> events = new LinkedBlockingQueue<>();
+      client.addWatch("/history", events::add, AddWatchMode.PERSISTENT_RECURSIVE);
+      publish(door, Path.of("/history/shop/a.yaml/1"), "release");
+      Node releases = door.ledger.local().tree().find(Path.of("/history"));
+      assertNull(client.exists("/history", false));
+
+      for (String path : List.of("/history", "/history/job", "/history/shop")) {
+        assertEquals(path, client.create(path, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
+        assertEquals(path, events.poll(20, TimeUnit.SECONDS).getPath());
+      }
+      client.create("/.zk-history", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      assertEquals(Set.of("history", ".zk-history", "zookeeper"), Set.copyOf(client.getChildren("/", false)));
+      assertEquals(List.of(), client.getChildren("/history/shop", false));
+      String numbered = client.create("/history", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
+      assertTrue(numbered.matches("/history\\d{10}"), numbered);
+      client.delete("/history/shop", -1);
+      assertSame(releases, door.ledger.local().tree().find(Path.of("/history")));
     }
   }
 
