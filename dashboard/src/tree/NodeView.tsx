@@ -27,9 +27,22 @@ export function NodeView({ node }: { node: NodeStat }) {
           {...(screen && { actionLinks: <Link to={screen.to}>{screen.name}</Link> })}
         />
       )}
-      {node.path === "/" ? <Beginning /> : <DataCard node={node} />}
+      <Contents node={node} />
       <StatCard node={node} />
     </div>
+  );
+}
+
+function Contents({ node }: { node: NodeStat }) {
+  if (node.path === "/") return <Beginning />;
+  // The server omits the attributes of user accounts.
+  const { attributes = {} }: Partial<NodeStat> = node;
+  if (!("secret" in attributes)) return <DataCard node={node} />;
+  return (
+    <Card isCompact>
+      <CardTitle component="h2">Encrypted secret</CardTitle>
+      <CardBody>The tree does not show secrets. Open the config to reveal its content.</CardBody>
+    </Card>
   );
 }
 

@@ -40,7 +40,7 @@ public record ServiceSettings(
     long protectionMaxMillis,
     List<WeightRule> weights) {
   /** The child of a service's node that holds this. */
-  static final String NODE = ".service";
+  public static final String NODE = ".service";
 
   /** What holds where nothing is set. */
   public static final ServiceSettings DEFAULT =

@@ -1,5 +1,6 @@
 package dev.muster.door.rest;
 
+import dev.muster.config.ItemMetadata;
 import dev.muster.access.Users;
 import dev.muster.config.ChangeRequest;
 import dev.muster.config.secret.DataKeys;
@@ -128,7 +129,7 @@ public class TreeResource {
             see(
                 state,
                 path,
-                node -> node.stat().modifiedRevision(),
+                node -> requireNotSecret(path, node).stat().modifiedRevision(),
                 node ->
                     ChangeRequest.holdsSecret(state, path, node)
                         ? Problems.answer(
@@ -139,6 +140,17 @@ public class TreeResource {
                             state,
                             node,
                             InstanceMasking.visibleData(admission, context, path, node))));
+  }
+
+  /** Rejects nodes that hold ciphertext: secret items and their releases, rollouts and drafts. */
+  private static Node requireNotSecret(dev.muster.core.Path path, Node node) {
+    if (ItemMetadata.isSecret(node.attributes())) {
+      throw new Problem(
+          Code.NOT_ALLOWED,
+          path + " holds an encrypted secret. Read it through the configuration API, with the"
+              + " reveal permission.");
+    }
+    return node;
   }
 
   private interface OfNode<T> {

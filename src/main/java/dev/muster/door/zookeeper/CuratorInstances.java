@@ -1,5 +1,8 @@
 package dev.muster.door.zookeeper;
 
+import dev.muster.watch.Scope;
+import dev.muster.discovery.ServiceSettings;
+import dev.muster.core.State;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -41,6 +44,12 @@ final class CuratorInstances {
 
   /** The name that {@code sslPort} has among our ports. */
   private static final String HTTPS = "https";
+
+  /**
+   * Added to the version while a weight rule changes {@code enabled}. Curator's caches ignore new
+   * data with the same version, and a rule does not write to the instance's node.
+   */
+  private static final int OVERRIDDEN_VERSION_OFFSET = 1 << 30;
 
   private CuratorInstances() {}
 
@@ -131,40 +140,61 @@ final class CuratorInstances {
    * The node as clients see it. An instance that gets no traffic is one that is not enabled, so
    * what is known of its health is part of its data here, and of the version of that.
    */
-  static Node shown(Path path, Node node) {
+  static Node shown(State state, Path path, Node node) {
     if (!InstanceKey.isInstance(path)) {
       return node;
     }
+    Node service = state.tree().find(path.parent());
+    Node settings = ServiceSettings.node(service);
+    Instance instance = StoredInstance.decode(node.data());
+    boolean hasWeight = ServiceSettings.of(service).weight(path.name(), instance) > 0;
+    boolean isOverridden = hasWeight != (instance.weight() > 0);
+    boolean isEnabled = hasWeight && InstanceStatus.isServed(node, Health.WARNING);
     Stat stat = node.stat();
+    Stat newest =
+        settings != null && settings.stat().modifiedRevision() > stat.modifiedRevision() ? settings.stat() : stat;
     return Node.assemble(
-        Bytes.utf8(write(path, node)),
+        Bytes.utf8(write(path, node, instance, isEnabled)),
         node.attributes(),
         new Stat(
             stat.createdRevision(),
             stat.createdMillis(),
-            stat.modifiedRevision(),
-            stat.modifiedMillis(),
+newest.modifiedRevision(), newest.modifiedMillis(),
             stat.childrenRevision(),
             stat.childrenMillis(),
             stat.subtreeRevision(),
-            stat.version() + stat.attributesVersion(),
+            stat.version() + stat.attributesVersion() + (isOverridden ? OVERRIDDEN_VERSION_OFFSET : 0),
             stat.attributesVersion(),
             stat.childrenCreated(),
             stat.life()),
         node.children());
   }
 
-  private static String write(Path path, Node node) {
-    Instance instance = StoredInstance.decode(node.data());
-    boolean isEnabled = instance.weight() > 0 && InstanceStatus.isServed(node, Health.WARNING);
+  /** Returns whether the path holds a service's settings, which include its weight rules. */
+  static boolean isSettings(Path path) {
+    return path.depth() == InstanceKey.SERVICE_DEPTH + 1
+        && path.isAtOrUnder(InstanceKey.SERVICES)
+        && path.name().equals(ServiceSettings.NODE);
+  }
+
+  /** Returns whether the path is an instance whose weight rules may be newer than the revision. */
+  static boolean mayHaveNewRules(State state, @Nullable Path path, long revision) {
+    // Deleted settings leave no trace of their own, so any later change of children counts.
+    return path != null
+        && InstanceKey.isInstance(path)
+        && Scope.NODE.lastTouched(state, path.parent().child(ServiceSettings.NODE)) > revision;
+  }
+
+  private static String write(Path path, Node node, Instance instance, boolean isEnabled) {
     String original = StoredInstance.original(node.data());
     if (original == null) {
       return translate(path, node, instance).put(ENABLED, isEnabled).toString();
     }
     ObjectNode json = parse(original);
-    return isEnabled == json.path(ENABLED).asBoolean(true)
+    // An instance that disabled itself stays disabled, whatever the rules say.
+    return isEnabled || !json.path(ENABLED).asBoolean(true)
         ? original
-        : json.put(ENABLED, isEnabled).toString();
+        : json.put(ENABLED, false).toString();
   }
 
   private static ObjectNode translate(Path path, Node node, Instance instance) {

@@ -1,5 +1,6 @@
 package dev.muster.door.zookeeper;
 
+import dev.muster.config.ItemMetadata;
 import dev.muster.config.Namespaces;
 import dev.muster.access.Verb;
 import dev.muster.core.Acl;
@@ -151,7 +152,7 @@ final class Reads {
     if (!caller.may(permissions, Acl.of(node))) {
       throw new RequestException(ErrorCode.NO_AUTH);
     }
-    return Quotas.shown(state, caller.visitor(), path, CuratorInstances.shown(path, node));
+    return Quotas.shown(state, caller.visitor(), path, CuratorInstances.shown(state, path, node));
   }
 
   private Record exists(ExistsRequest request) {
@@ -189,6 +190,9 @@ final class Reads {
 
   private GetDataResponse data(GetDataRequest request) {
     Node node = present(request.getPath(), Acl.READ);
+    if (ItemMetadata.isSecret(node.attributes())) {
+      throw new RequestException(ErrorCode.NO_AUTH); // the node holds ciphertext
+    }
     watchData(request.getPath(), request.getWatch());
     return new GetDataResponse(bytes(node), Stats.of(node));
   }

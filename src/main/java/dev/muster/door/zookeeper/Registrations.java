@@ -87,7 +87,7 @@ final class Registrations {
       demands.require(new Guard.Version(path, version), 0);
       return;
     }
-    if (CuratorInstances.shown(path, instance).stat().version() != version) {
+    if (CuratorInstances.shown(state, path, instance).stat().version() != version) {
       throw new RequestException(ErrorCode.BAD_VERSION);
     }
     demands.require(new Guard.Version(path, instance.stat().version()), 0);

@@ -463,13 +463,13 @@ final class Transaction {
     return results;
   }
 
-  private static MultiRecord.Result result(
+  private MultiRecord.Result result(
       int type, Reply.Outcome outcome, @Nullable Bytes data, @Nullable Event event) {
     String path = ClientPaths.toClient(outcome.path()).toString();
     Stat stat =
         event == null
             ? stat(outcome, data)
-            : Stats.of(CuratorInstances.shown(event.path(), event.node()));
+            : Stats.of(CuratorInstances.shown(state, event.path(), event.node()));
     return switch (type) {
       case OpCode.DELETE -> new MultiRecord.Result(type, ErrorCode.OK, null);
       case OpCode.CREATE -> new MultiRecord.Result(type, ErrorCode.OK, new CreateResponse(path));

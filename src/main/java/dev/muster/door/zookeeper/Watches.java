@@ -55,6 +55,8 @@ final class Watches {
     for (Event event : events) {
       if (!Shown.isHidden(event.path())) {
         fire(event, after);
+      } else if (CuratorInstances.isSettings(event.path())) {
+        fireInstances(event.path().parent(), event.revision(), after);
       }
     }
   }
@@ -83,6 +85,20 @@ final class Watches {
         if (InstanceKey.isInstance(event.path())) {
           tell(data.trigger(path), DATA_CHANGED, event.path(), revision, node);
         }
+      }
+    }
+  }
+
+  /** Reports a service's instances as changed: its weight rules decide which are enabled. */
+  private void fireInstances(Path service, long revision, State after) {
+    Node node = after.tree().find(service);
+    if (node == null) {
+      return;
+    }
+    for (Map.Entry<String, Node> instance : InstanceKey.instances(node).entrySet()) {
+      if (instance.getValue().stat().createdRevision() < revision) {
+        Path path = service.child(instance.getKey());
+        tell(data.trigger(path.toString()), DATA_CHANGED, path, revision, instance.getValue());
       }
     }
   }

@@ -205,8 +205,20 @@ class SecretsTest {
   void nobodyIsToldItsKeyNorTheItemByTheTree() {
     String name = shop.substring(shop.lastIndexOf('/') + 1);
     as(admin).get(API + "/tree/muster/secrets/" + name + "/000000001").then().statusCode(403);
-    String kept = as(admin).get(API + "/tree/config/" + name + "/db.yaml").asString();
-    assertEquals(false, kept.contains("hunter2"), kept);
+    json("{\"changes\":[{\"item\":\"db.yaml\",\"content\":\"db: 2\"}]}").post(shop + "/change-requests").then().statusCode(201);
+    as(writer).body("db: 3").put(shop + "/rollouts/db.yaml?percent=5").then().statusCode(201);
+    for (String branch : List.of("config", "history", "muster/rollouts", "muster/change-requests")) {
+      String node = firstLeaf(API + "/tree/" + branch + "/" + name);
+      demandsReveal(as(admin).get(node).then());
+      Response stat = as(admin).get(node + "?stat=true");
+      stat.then().statusCode(200).body("attributes.secret", equalTo("true"));
+      demandsReveal(as(admin).header("If-None-Match", stat.header("ETag")).get(node).then());
+    }
+  }
+
+  private String firstLeaf(String node) {
+    List<String> children = as(admin).get(node + "?children=true").path("children.name");
+    return children.isEmpty() ? node : firstLeaf(node + "/" + children.get(0));
   }
 
   @Test

@@ -1,5 +1,8 @@
 package dev.muster.door.zookeeper;
 
+import org.apache.curator.x.discovery.details.JsonInstanceSerializer;
+import dev.muster.selector.Selector;
+import dev.muster.discovery.Services;
 import dev.muster.discovery.ServiceSettings;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -411,5 +414,53 @@ class CuratorDiscoveryTest {
     assertEquals(
         "my_app_1",
         StoredInstance.decode(door.ledger.local().tree().find(key.path()).data()).address());
+  }
+
+  private Services setWeightRule(int weight) throws Exception {
+    var rule = new ServiceSettings.WeightRule(Selector.parse("id=p1"), weight);
+    Services services = new Services(door.ledger);
+    services.change("shop", "payment", null, settings -> settings.withWeights(List.of(rule))).get(20, TimeUnit.SECONDS);
+    return services;
+  }
+
+  @Test
+  void providersFollowWeightRules() throws Exception {
+    curators.registerService(instance(8080));
+    try (ServiceProvider<Payload> provider =
+        curators.serviceProviderBuilder().serviceName("payment").build()) {
+      provider.start();
+      assertNotNull(provider.getInstance());
+      setWeightRule(0);
+      assertFalse(curators.queryForInstance("payment", "p1").isEnabled());
+      Await.until("a new rule disables it", () -> provider.getInstance() == null);
+      setWeightRule(5);
+      Await.until("a changed rule enables it", () -> provider.getInstance() != null);
+      Services services = setWeightRule(0);
+      Await.until("a changed rule disables it", () -> provider.getInstance() == null);
+
+      String path = KEY.path().toString();
+      Stat stat = client.checkExists().forPath(path);
+      byte[] moved = new JsonInstanceSerializer<>(Payload.class).serialize(instance(8081));
+      Stat written = client.setData().withVersion(stat.getVersion()).forPath(path, moved);
+      assertEquals(client.checkExists().forPath(path), written);
+
+      services.reset("shop", "payment", null).get(20, TimeUnit.SECONDS);
+      Await.until("deleting the settings enables it", () -> provider.getInstance() != null);
+    }
+  }
+
+  @Test
+  void ruleChangesAreReportedAfterReconnecting() throws Exception {
+    curators.registerService(instance(8080));
+    Services services = setWeightRule(0);
+    try (ClientSession session = new ClientSession(door.address(), "/services/shop/payment")) {
+      session.connect();
+      session.exchange(List.of(RawRequest.getData("/p1", true)));
+      session.hangUp();
+      services.reset("shop", "payment", null).get(20, TimeUnit.SECONDS);
+      session.connect();
+      RawRequest restore = RawRequest.setWatches(List.of("/p1"), List.of(), List.of());
+      assertTrue(session.exchange(List.of(restore)).get(0).isEvent());
+    }
   }
 }

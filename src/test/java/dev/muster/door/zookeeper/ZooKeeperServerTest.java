@@ -1,5 +1,6 @@
 package dev.muster.door.zookeeper;
 
+import org.apache.zookeeper.OpResult;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import dev.muster.core.Node;
 import org.apache.zookeeper.AddWatchMode;
@@ -329,6 +330,21 @@ class ZooKeeperServerTest {
         assertNull(second.receive(), "closed at once");
       }
       assertEquals(List.of("zookeeper"), first.getChildren("/", false));
+    }
+  }
+
+  @Test
+  void secretsAreListedButNotRead() throws Exception {
+    try (LocalDoor door = new LocalDoor()) {
+      publish(door, ITEM, "ciphertext");
+      Change mark = new Change.SetAttributes(ITEM, Change.attributes(Map.of("secret", "true")));
+      door.ledger.submit(new Command.Transact(List.of(), List.of(mark))).get(20, TimeUnit.SECONDS);
+      ZooKeeper client = door.connect();
+      String path = ITEM.toString();
+      assertThrows(KeeperException.NoAuthException.class, () -> client.getData(path, false, null));
+      assertEquals(List.of(new OpResult.ErrorResult(ErrorCode.NO_AUTH)), client.multi(List.of(Op.getData(path))));
+      assertEquals(List.of(ITEM.name()), client.getChildren("/config/shop", false));
+      assertEquals(0, client.exists(path, false).getVersion());
     }
   }
 }
