@@ -39,7 +39,9 @@ public final class Limits {
   public static final int SESSIONS_CLOSED_AT_ONCE_MAX = 256;
 
   public static final long NODE_TTL_MILLIS_MIN = 1;
-  public static final long NODE_TTL_MILLIS_MAX = 10_000L * 24 * 60 * 60 * 1_000;
+
+  /** ZooKeeper's longest TTL, rounded up to whole days. */
+  public static final long NODE_TTL_MILLIS_MAX = 12_726L * 24 * 60 * 60 * 1_000;
 
   /**
    * More nodes than a transaction may delete are deleted in parts, so that no single revision

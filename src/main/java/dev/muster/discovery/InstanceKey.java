@@ -7,7 +7,8 @@ import java.util.SortedMap;
 /** Which instance: its place in the tree. */
 public record InstanceKey(String namespace, String service, String id) {
   /**
-   * Where the services of all namespaces are. ZooKeeper clients' own nodes here are never stored under an instance id, so scans for instances skip them.
+   * Where the services of all namespaces are. ZooKeeper clients' own nodes here are never stored
+   * under an instance id, so scans for instances skip them.
    */
   public static final Path SERVICES = Path.of("/services");
 

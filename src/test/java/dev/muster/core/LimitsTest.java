@@ -34,9 +34,9 @@ class LimitsTest {
         limit("node.ttl", -1, transact(ensure("/a", ttl(1_000))), transact(ensure("/a", ttl(-1)))),
         limit(
             "node.ttl",
-            864_000_000_001L,
-            transact(ensure("/a", ttl(864_000_000_000L))),
-            transact(ensure("/a", ttl(864_000_000_001L)))),
+            1_099_526_400_001L,
+            transact(ensure("/a", ttl(1_099_526_400_000L))),
+            transact(ensure("/a", ttl(1_099_526_400_001L)))),
         limit(
             "transaction.changes",
             32_769,

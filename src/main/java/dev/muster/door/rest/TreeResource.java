@@ -1,8 +1,8 @@
 package dev.muster.door.rest;
 
-import dev.muster.config.ItemMetadata;
 import dev.muster.access.Users;
 import dev.muster.config.ChangeRequest;
+import dev.muster.config.ItemMetadata;
 import dev.muster.config.secret.DataKeys;
 import dev.muster.core.Bytes;
 import dev.muster.core.Event;
@@ -147,7 +147,8 @@ public class TreeResource {
     if (ItemMetadata.isSecret(node.attributes())) {
       throw new Problem(
           Code.NOT_ALLOWED,
-          path + " holds an encrypted secret. Read it through the configuration API, with the"
+          path
+              + " holds an encrypted secret. Read it through the configuration API, with the"
               + " reveal permission.");
     }
     return node;

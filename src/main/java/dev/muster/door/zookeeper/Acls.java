@@ -7,6 +7,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import javax.security.auth.x500.X500Principal;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
@@ -42,10 +43,11 @@ final class Acls {
         throw new RequestException(ErrorCode.INVALID_ACL);
       }
       Id id = each == null ? null : each.getId();
-      if (id == null || id.getScheme() == null || id.getId() == null) {
+      if (id == null || id.getScheme() == null) {
         throw new RequestException(ErrorCode.INVALID_ACL);
       }
-      Acl.Who who = new Acl.Who(id.getScheme(), id.getId());
+      // kazoo sends an empty string as null.
+      Acl.Who who = new Acl.Who(id.getScheme(), Objects.requireNonNullElse(id.getId(), ""));
       if (who.scheme().equals(AUTH)) {
         List<Acl.Who> authenticated =
             knownAs.stream().filter(known -> !known.scheme().equals(IP)).toList();

@@ -34,8 +34,7 @@ final class ClientPaths {
 
   static Path toTree(State state, Path path) {
     int index = escapableSegment(path);
-    if (index < 0
-        || (index == InstanceKey.SERVICE_DEPTH && isNamespace(state, path.segment(1)))) {
+    if (index < 0 || (index == InstanceKey.SERVICE_DEPTH && isNamespace(state, path.segment(1)))) {
       return path;
     }
     return replace(path, index, ESCAPE + path.segment(index));

@@ -1,8 +1,5 @@
 package dev.muster.door.zookeeper;
 
-import dev.muster.watch.Scope;
-import dev.muster.discovery.ServiceSettings;
-import dev.muster.core.State;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -12,6 +9,7 @@ import dev.muster.core.Limits;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.Stat;
+import dev.muster.core.State;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.Instance;
@@ -21,7 +19,9 @@ import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.Port;
 import dev.muster.discovery.Presence;
 import dev.muster.discovery.Registration;
+import dev.muster.discovery.ServiceSettings;
 import dev.muster.discovery.StoredInstance;
+import dev.muster.watch.Scope;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
@@ -152,18 +152,23 @@ final class CuratorInstances {
     boolean isEnabled = hasWeight && InstanceStatus.isServed(node, Health.WARNING);
     Stat stat = node.stat();
     Stat newest =
-        settings != null && settings.stat().modifiedRevision() > stat.modifiedRevision() ? settings.stat() : stat;
+        settings != null && settings.stat().modifiedRevision() > stat.modifiedRevision()
+            ? settings.stat()
+            : stat;
     return Node.assemble(
         Bytes.utf8(write(path, node, instance, isEnabled)),
         node.attributes(),
         new Stat(
             stat.createdRevision(),
             stat.createdMillis(),
-newest.modifiedRevision(), newest.modifiedMillis(),
+            newest.modifiedRevision(),
+            newest.modifiedMillis(),
             stat.childrenRevision(),
             stat.childrenMillis(),
             stat.subtreeRevision(),
-            stat.version() + stat.attributesVersion() + (isOverridden ? OVERRIDDEN_VERSION_OFFSET : 0),
+            stat.version()
+                + stat.attributesVersion()
+                + (isOverridden ? OVERRIDDEN_VERSION_OFFSET : 0),
             stat.attributesVersion(),
             stat.childrenCreated(),
             stat.life()),

@@ -96,7 +96,7 @@ record Operation(int type, Record request) {
   /** Whether a node that is created with these flags can have this time to live; -1 for none. */
   static boolean isPossible(int flags, long ttlMillis) {
     return hasTtl(flags)
-        ? ttlMillis >= Limits.NODE_TTL_MILLIS_MIN && ttlMillis <= Limits.NODE_TTL_MILLIS_MAX
+        ? ttlMillis >= Limits.NODE_TTL_MILLIS_MIN && ttlMillis <= ZooKeeperLimits.TTL_MILLIS_MAX
         : ttlMillis < 0;
   }
 

@@ -1,8 +1,8 @@
 package dev.muster.door.zookeeper;
 
+import dev.muster.access.Verb;
 import dev.muster.config.ItemMetadata;
 import dev.muster.config.Namespaces;
-import dev.muster.access.Verb;
 import dev.muster.core.Acl;
 import dev.muster.core.Bytes;
 import dev.muster.core.Node;

@@ -44,6 +44,9 @@ final class Requests {
   /** It has ended its session, and that waits for answers before. */
   private boolean isLeaving;
 
+  /** Set after an unknown opcode. Later requests would get no response, so they must not run. */
+  private boolean isClosing;
+
   /** The newest state that answers came from, as long as other requests wait. */
   private @Nullable State shown;
 
@@ -60,6 +63,9 @@ final class Requests {
    * @throws IOException if it is none; then the connection is of no use
    */
   void take(ByteArrayInputStream frame) throws IOException {
+    if (isClosing) {
+      return;
+    }
     BinaryInputArchive in = BinaryInputArchive.getArchive(frame);
     RequestHeader header = new RequestHeader();
     header.deserialize(in, "header");
@@ -116,8 +122,18 @@ final class Requests {
                   answer(xid, ErrorCode.OK, connection.credentials().whoAmI(connection.visitor())));
       case OpCode.CLOSE_SESSION -> closeSession(xid);
       case OpCode.RECONFIG -> pipeline.read(() -> answer(xid, ErrorCode.RECONFIG_DISABLED, null));
-      default -> pipeline.read(() -> answerAside(xid, ErrorCode.UNIMPLEMENTED));
+      default -> rejectUnknown(xid);
     }
+  }
+
+  /** Responds after all earlier requests and then disconnects, as ZooKeeper does. */
+  private void rejectUnknown(int xid) {
+    isClosing = true;
+    pipeline.read(
+        () -> {
+          answerAside(xid, ErrorCode.UNIMPLEMENTED);
+          connection.closeBehindAnswers();
+        });
   }
 
   /** Answers in turn, from the newest state. */

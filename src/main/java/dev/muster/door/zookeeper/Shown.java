@@ -31,7 +31,8 @@ final class Shown {
   private static boolean isAside(Path path) {
     return path.depth() > InstanceKey.SERVICE_DEPTH
         && path.isAtOrUnder(InstanceKey.SERVICES)
-        && !InstanceKey.isId(path.segment(InstanceKey.SERVICE_DEPTH)) && !ClientPaths.isEscaped(path);
+        && !InstanceKey.isId(path.segment(InstanceKey.SERVICE_DEPTH))
+        && !ClientPaths.isEscaped(path);
   }
 
   /** The node of that name, if there is one that may be shown. */

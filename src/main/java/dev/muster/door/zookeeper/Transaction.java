@@ -22,8 +22,10 @@ import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.tree.Branches;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.proto.CheckVersionRequest;
@@ -80,6 +82,9 @@ final class Transaction {
 
   /** For each operation, the index of the change that it is about; -1 if there is none. */
   private final List<Integer> mains = new ArrayList<>();
+
+  /** The guards added by {@link #requireOnce}, by the node they check. */
+  private final Map<Path, Set<Guard>> checked = new HashMap<>();
 
   private boolean isDoomed;
 
@@ -206,7 +211,8 @@ final class Transaction {
         || (ClientPaths.isEscaped(named) && Names.parse(named.toString()) == null)) {
       throw new RequestException(ErrorCode.BAD_ARGUMENTS);
     }
-    Path path = parent.beginning(named.name().substring(0, named.name().length() - suffix.length()));
+    Path path =
+        parent.beginning(named.name().substring(0, named.name().length() - suffix.length()));
     Change.Create create =
         InstanceKey.isInstance(named)
             ? registrations.create(path, data, life, sequential)
@@ -243,6 +249,7 @@ final class Transaction {
     }
     version(path, request.getVersion());
     main(new Change.Delete(path));
+    checked.remove(path);
   }
 
   private void setData(SetDataRequest request) {
@@ -273,7 +280,8 @@ final class Transaction {
   }
 
   private void demandQuota(Path path, int moreBytes, int moreNodes) {
-    if (Quotas.areSet(state) && quotas.refuses(state, ClientPaths.toClient(path), moreBytes, moreNodes)) {
+    if (Quotas.areSet(state)
+        && quotas.refuses(state, ClientPaths.toClient(path), moreBytes, moreNodes)) {
       throw new RequestException(ErrorCode.QUOTA_EXCEEDED, "Quota exceeded on " + path);
     }
   }
@@ -330,7 +338,11 @@ final class Transaction {
       // If this node has not seen the namespace yet, a retry may be a valid registration.
       boolean isRetryable =
           path.isAtOrUnder(InstanceKey.SERVICES) && !Namespaces.exists(state, path.segment(1));
-      require(new Guard.Absent(Namespaces.path(path.segment(1))), isRetryable ? ErrorCode.OPERATION_TIMEOUT : ErrorCode.NO_AUTH);
+      Path namespace = Namespaces.path(path.segment(1));
+      requireOnce(
+          namespace,
+          new Guard.Absent(namespace),
+          isRetryable ? ErrorCode.OPERATION_TIMEOUT : ErrorCode.NO_AUTH);
     }
   }
 
@@ -349,7 +361,8 @@ final class Transaction {
   }
 
   private void permitted(Path path, int permission) {
-    require(
+    requireOnce(
+        path,
         credentials.isSuper()
             ? new Guard.Exists(path)
             : new Guard.Permitted(path, permission, credentials.knownAs()),
@@ -380,6 +393,16 @@ final class Transaction {
     } else {
       changes.add(new Change.Require(guard));
       changesOf.add(blame);
+    }
+  }
+
+  /**
+   * Adds a guard that keeps holding until this transaction deletes the node. Repeating it for each
+   * operation of a multi would use up the transaction's limits.
+   */
+  private void requireOnce(Path node, Guard guard, int code) {
+    if (checked.computeIfAbsent(node, first -> new HashSet<>()).add(guard)) {
+      require(guard, code);
     }
   }
 

@@ -1,6 +1,5 @@
 package dev.muster.door.zookeeper;
 
-import java.util.stream.Stream;
 import dev.muster.access.AccessException;
 import dev.muster.access.Address;
 import dev.muster.access.ClientCertificate;
@@ -16,6 +15,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,7 +126,9 @@ final class Visitor {
         || isOfEverybody(path);
   }
 
-  /** Returns the address that grants use for a tree path. A client's /history is plain tree data. */
+  /**
+   * Returns the address that grants use for a tree path. A client's /history is plain tree data.
+   */
   private static Address grantAddress(Path path) {
     Path known = ClientPaths.toClient(path);
     return known.isAtOrUnder(ClientPaths.HISTORY)

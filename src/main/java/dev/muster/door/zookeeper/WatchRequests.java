@@ -138,7 +138,8 @@ final class WatchRequests {
         Node node = Shown.find(state, path);
         if (node == null) {
           tell(client, Watches.DELETED, path, null, state);
-        } else if (node.stat().modifiedRevision() > seen || CuratorInstances.mayHaveNewRules(state, ClientPaths.resolve(state, path), seen)) {
+        } else if (node.stat().modifiedRevision() > seen
+            || CuratorInstances.mayHaveNewRules(state, ClientPaths.resolve(state, path), seen)) {
           tell(client, Watches.DATA_CHANGED, path, node, state);
         } else {
           watches.data.add(path, client, WatchMode.ONCE);

@@ -125,7 +125,8 @@ final class Watches {
     byte @Nullable [] frame = null;
     for (Watcher watcher : told) {
       if (watcher.mayHear(path, acl)) {
-        frame = frame == null ? encode(type, ClientPaths.toClient(path).toString(), revision) : frame;
+        frame =
+            frame == null ? encode(type, ClientPaths.toClient(path).toString(), revision) : frame;
         watcher.tell(revision, frame);
       }
     }

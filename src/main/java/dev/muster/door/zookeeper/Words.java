@@ -58,8 +58,8 @@ final class Words {
       case "ruok" -> "imok";
       case "isro" -> door.isReadOnly() ? "ro" : "rw";
       case "srvr" -> version() + server();
-      case "stat" -> version() + "Clients:\n" + connections() + "\n" + server();
-      case "cons" -> connections() + "\n";
+      case "stat" -> version() + "Clients:\n" + connections(false) + "\n" + server();
+      case "cons" -> connections(true) + "\n";
       case "mntr" -> monitor();
       case "conf" -> configuration();
       case "envi" -> environment();
@@ -111,7 +111,7 @@ final class Words {
             .formatted(state.revision(), mode(), state.tree().root().subtreeNodes());
   }
 
-  private String connections() {
+  private String connections(boolean withSessions) {
     StringBuilder text = new StringBuilder();
     for (Connection connection : door.connections()) {
       Connection.Held held = connection.held();
@@ -119,7 +119,7 @@ final class Words {
       long received = connection.received();
       long sent = Math.min(received, connection.sent());
       text.append("queued=%d,recved=%d,sent=%d".formatted(received - sent, received, sent));
-      if (held != null) {
+      if (withSessions && held != null) {
         text.append(",sid=0x%x,to=%d".formatted(held.session(), held.timeoutMillis()));
       }
       text.append(")\n");
@@ -153,15 +153,32 @@ final class Words {
       values.put("open_file_descriptor_count", unix.getOpenFileDescriptorCount());
       values.put("max_file_descriptor_count", unix.getMaxFileDescriptorCount());
     }
-    if (status.isLeader() && status.members().size() > 1) {
-      values.put("learners", status.members().size() - 1);
-      values.put(
-          "synced_followers",
-          status.members().stream().filter(ClusterStatus.Member::reachable).count() - 1);
-    }
+    values.putAll(ensembleMetrics(status));
     StringBuilder text = new StringBuilder();
     values.forEach((key, value) -> text.append("zk_" + key + "\t" + value + "\n"));
     return text.toString();
+  }
+
+  /** Returns the {@code mntr} keys that only members of an ensemble report. */
+  static Map<String, Object> ensembleMetrics(ClusterStatus status) {
+    Map<String, Object> values = new LinkedHashMap<>();
+    int members = status.members().size();
+    if (members <= 1) {
+      return values;
+    }
+    values.put("quorum_size", members); // ZooKeeper reports the voters, not the majority
+    if (status.isLeader()) {
+      long followers =
+          status.members().stream().filter(ClusterStatus.Member::reachable).count() - 1;
+      values.put("learners", members - 1);
+      values.put("followers", followers);
+      values.put("synced_followers", followers);
+      // Exporters expect these. Every member votes, and the leader has no queue for syncs.
+      values.put("synced_non_voting_followers", 0);
+      values.put("synced_observers", 0);
+      values.put("pending_syncs", 0);
+    }
+    return values;
   }
 
   private String configuration() {
@@ -189,7 +206,8 @@ final class Words {
         owners++;
         text.append("0x%x:\n".formatted(session.id()));
         session.ephemerals().stream()
-            .filter(anybody::sees).map(ClientPaths::toClient)
+            .filter(anybody::sees)
+            .map(ClientPaths::toClient)
             .forEach(path -> text.append('\t').append(path).append('\n'));
       }
     }

@@ -49,5 +49,8 @@ public final class ZooKeeperLimits {
   /** What Curator's discovery tells of an instance; the catalog keeps it for its readers. */
   public static final int INSTANCE_BYTES_MAX = 16 << 10;
 
+  /** ZooKeeper stores a TTL in 40 bits. */
+  public static final long TTL_MILLIS_MAX = (1L << 40) - 1;
+
   private ZooKeeperLimits() {}
 }

@@ -205,9 +205,13 @@ class SecretsTest {
   void nobodyIsToldItsKeyNorTheItemByTheTree() {
     String name = shop.substring(shop.lastIndexOf('/') + 1);
     as(admin).get(API + "/tree/muster/secrets/" + name + "/000000001").then().statusCode(403);
-    json("{\"changes\":[{\"item\":\"db.yaml\",\"content\":\"db: 2\"}]}").post(shop + "/change-requests").then().statusCode(201);
+    json("{\"changes\":[{\"item\":\"db.yaml\",\"content\":\"db: 2\"}]}")
+        .post(shop + "/change-requests")
+        .then()
+        .statusCode(201);
     as(writer).body("db: 3").put(shop + "/rollouts/db.yaml?percent=5").then().statusCode(201);
-    for (String branch : List.of("config", "history", "muster/rollouts", "muster/change-requests")) {
+    for (String branch :
+        List.of("config", "history", "muster/rollouts", "muster/change-requests")) {
       String node = firstLeaf(API + "/tree/" + branch + "/" + name);
       demandsReveal(as(admin).get(node).then());
       Response stat = as(admin).get(node + "?stat=true");

@@ -27,10 +27,14 @@ final class AccessLists {
 
   private static final Id BEN = new Id("digest", "ben:PC0ZklqkbevtIFBcBaL/OQ9DLeA=");
 
+  /** kazoo's CREATOR_ALL_ACL as it arrives on the wire. */
+  static final List<ACL> NULL_ID_CREATOR = List.of(new ACL(Perms.ALL, new Id("auth", null)));
+
   static final List<List<ACL>> CHOICES =
       Collections.unmodifiableList(
           Arrays.asList(
               Ids.CREATOR_ALL_ACL,
+              NULL_ID_CREATOR,
               Ids.READ_ACL_UNSAFE,
               List.of(new ACL(Perms.ALL, ANN)),
               List.of(new ACL(Perms.ALL, BEN), new ACL(Perms.READ, ANN)),

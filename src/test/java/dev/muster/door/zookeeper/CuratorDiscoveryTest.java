@@ -1,9 +1,5 @@
 package dev.muster.door.zookeeper;
 
-import org.apache.curator.x.discovery.details.JsonInstanceSerializer;
-import dev.muster.selector.Selector;
-import dev.muster.discovery.Services;
-import dev.muster.discovery.ServiceSettings;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -28,10 +24,13 @@ import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.InstanceStatus;
 import dev.muster.discovery.Presence;
 import dev.muster.discovery.Registration;
+import dev.muster.discovery.ServiceSettings;
+import dev.muster.discovery.Services;
 import dev.muster.discovery.StoredInstance;
 import dev.muster.discovery.check.AddressPolicy;
 import dev.muster.duty.MemoryHeartbeats;
 import dev.muster.raft.Await;
+import dev.muster.selector.Selector;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +51,7 @@ import org.apache.curator.x.discovery.ServiceDiscoveryBuilder;
 import org.apache.curator.x.discovery.ServiceInstance;
 import org.apache.curator.x.discovery.ServiceProvider;
 import org.apache.curator.x.discovery.ServiceType;
+import org.apache.curator.x.discovery.details.JsonInstanceSerializer;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -321,7 +321,8 @@ class CuratorDiscoveryTest {
     owner.addAuthInfo("digest", "owner:secret".getBytes(UTF_8));
     owner.setACL("/services", Ids.CREATOR_ALL_ACL, -1);
     assertNotNull(client.checkExists().forPath("/services"));
-    assertThrows(KeeperException.NoAuthException.class, () -> client.getData().forPath("/services"));
+    assertThrows(
+        KeeperException.NoAuthException.class, () -> client.getData().forPath("/services"));
     assertThrows(KeeperException.NoAuthException.class, () -> owner.delete("/services/shop", -1));
     assertThrows(KeeperException.NotEmptyException.class, () -> owner.delete("/services", -1));
     curators.registerService(instance(8080));
@@ -419,7 +420,9 @@ class CuratorDiscoveryTest {
   private Services setWeightRule(int weight) throws Exception {
     var rule = new ServiceSettings.WeightRule(Selector.parse("id=p1"), weight);
     Services services = new Services(door.ledger);
-    services.change("shop", "payment", null, settings -> settings.withWeights(List.of(rule))).get(20, TimeUnit.SECONDS);
+    services
+        .change("shop", "payment", null, settings -> settings.withWeights(List.of(rule)))
+        .get(20, TimeUnit.SECONDS);
     return services;
   }
 

@@ -268,7 +268,7 @@ final class Generator {
   }
 
   private long ttlMillis() {
-    return oneIn(5) ? one(List.of(-1L, 0L, 1L << 40)) : TTL_MILLIS;
+    return oneIn(5) ? one(List.of(-1L, 0L, (1L << 40) - 1, 1L << 40)) : TTL_MILLIS;
   }
 
   private int version() {

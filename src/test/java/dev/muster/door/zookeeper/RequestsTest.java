@@ -73,17 +73,20 @@ class RequestsTest {
         .orElseThrow();
   }
 
-  /** A client of a later version may ask for what is not there yet, and go on without. */
   @Test
-  void aRequestThatNobodyKnowsIsRefusedAndTheConnectionStays() throws Exception {
+  void requestsAfterAnUnknownOpcodeDoNotRun() throws Exception {
     try (LocalDoor door = new LocalDoor();
-        ClientSession session = new ClientSession(door.address(), "/")) {
+        ClientSession session = new ClientSession(door.address(), "/a")) {
       session.connect();
+      RawRequest create = RawRequest.create("/", null, AccessLists.OPEN, 0, false);
       List<Integer> errors =
-          session.exchange(List.of(RawRequest.unknown(77), RawRequest.exists("//", false))).stream()
+          session
+              .exchange(List.of(create, RawRequest.unknown(77), RawRequest.delete("/", -1)))
+              .stream()
               .map(answer -> answer.header().getErr())
               .toList();
-      assertEquals(List.of(ErrorCode.UNIMPLEMENTED, ErrorCode.OK), errors);
+      assertEquals(List.of(ErrorCode.OK, ErrorCode.UNIMPLEMENTED), errors);
+      assertNotNull(door.connect().exists("/a", false));
     }
   }
 

@@ -3,7 +3,11 @@ package dev.muster.door.zookeeper;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.ledger.ClusterStatus;
+import dev.muster.ledger.ClusterStatus.Member;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
@@ -69,5 +73,20 @@ class WordsTest {
           "dump is not executed because it is not in the whitelist.\n",
           WireClient.fourLetters(strict.address(), "dump"));
     }
+  }
+
+  @Test
+  void onlyTheLeaderReportsFollowers() {
+    assertEquals(Map.of("quorum_size", 3), Words.ensembleMetrics(status("b")));
+    Map<String, Object> leader = Words.ensembleMetrics(status("a"));
+    assertEquals(1L, leader.get("followers"));
+    assertEquals(1L, leader.get("synced_followers"));
+    assertEquals(0, leader.get("pending_syncs"));
+  }
+
+  private static ClusterStatus status(String node) {
+    List<Member> members =
+        List.of(new Member("a", true, 0L), new Member("b", true, 0L), new Member("c", false, null));
+    return new ClusterStatus(node, "a", 1, 0, 0, 0, 0, true, members);
   }
 }

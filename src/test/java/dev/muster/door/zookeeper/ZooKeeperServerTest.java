@@ -1,13 +1,9 @@
 package dev.muster.door.zookeeper;
 
-import org.apache.zookeeper.OpResult;
-import static org.junit.jupiter.api.Assertions.assertSame;
-import dev.muster.core.Node;
-import org.apache.zookeeper.AddWatchMode;
-import org.junit.jupiter.api.function.Executable;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,12 +12,12 @@ import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
 import dev.muster.core.Life;
+import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.Reply;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,9 +25,12 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
@@ -40,6 +39,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** What is Muster's own of this door; whether it answers as ZooKeeper does, others find out. */
 class ZooKeeperServerTest {
@@ -102,12 +102,14 @@ class ZooKeeperServerTest {
       for (String root : List.of("/config", "/services")) {
         owner.create(root, null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
         owner.create(root + "/a", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-        for (Executable denied : List.<Executable>of(
-            () -> anonymous.delete(root + "/a", -1),
-            () -> anonymous.create(root + "/b", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
-            () -> anonymous.getChildren(root, false),
-            () -> anonymous.setData(root, null, -1),
-            () -> anonymous.setACL(root, Ids.OPEN_ACL_UNSAFE, -1))) {
+        for (Executable denied :
+            List.<Executable>of(
+                () -> anonymous.delete(root + "/a", -1),
+                () ->
+                    anonymous.create(root + "/b", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
+                () -> anonymous.getChildren(root, false),
+                () -> anonymous.setData(root, null, -1),
+                () -> anonymous.setACL(root, Ids.OPEN_ACL_UNSAFE, -1))) {
           assertThrows(KeeperException.NoAuthException.class, denied, root);
         }
         owner.setData(root, new byte[] {7}, 0);
@@ -135,9 +137,12 @@ class ZooKeeperServerTest {
         assertEquals(path, events.poll(20, TimeUnit.SECONDS).getPath());
       }
       client.create("/.zk-history", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-      assertEquals(Set.of("history", ".zk-history", "zookeeper"), Set.copyOf(client.getChildren("/", false)));
+      assertEquals(
+          Set.of("history", ".zk-history", "zookeeper"),
+          Set.copyOf(client.getChildren("/", false)));
       assertEquals(List.of(), client.getChildren("/history/shop", false));
-      String numbered = client.create("/history", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
+      String numbered =
+          client.create("/history", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
       assertTrue(numbered.matches("/history\\d{10}"), numbered);
       client.delete("/history/shop", -1);
       assertSame(releases, door.ledger.local().tree().find(Path.of("/history")));
@@ -258,7 +263,7 @@ class ZooKeeperServerTest {
         client.addAuthInfo(
             "digest", (i + "x".repeat(490) + ":secret").getBytes(StandardCharsets.UTF_8));
       }
-      List<Op> checks = Collections.nCopies(250, Op.check("/", -1));
+      List<Op> checks = IntStream.range(0, 250).mapToObj(i -> Op.check("/" + i, -1)).toList();
       assertThrows(KeeperException.BadArgumentsException.class, () -> client.multi(checks));
       List<ACL> many = new ArrayList<>();
       for (int i = 0; i < 20_000; i++) {
@@ -342,7 +347,9 @@ class ZooKeeperServerTest {
       ZooKeeper client = door.connect();
       String path = ITEM.toString();
       assertThrows(KeeperException.NoAuthException.class, () -> client.getData(path, false, null));
-      assertEquals(List.of(new OpResult.ErrorResult(ErrorCode.NO_AUTH)), client.multi(List.of(Op.getData(path))));
+      assertEquals(
+          List.of(new OpResult.ErrorResult(ErrorCode.NO_AUTH)),
+          client.multi(List.of(Op.getData(path))));
       assertEquals(List.of(ITEM.name()), client.getChildren("/config/shop", false));
       assertEquals(0, client.exists(path, false).getVersion());
     }
