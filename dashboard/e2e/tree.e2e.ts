@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from "vitest";
 import { Stage } from "./stage";
 
-const stage = Stage.of();
+const stage = Stage.of(1, `-Dmuster.secrets.keys=a:${Buffer.alloc(32, 7).toString("base64")}`);
 const CHILDREN = 2_100;
 const AT_ONCE = 25;
 
@@ -95,5 +95,17 @@ test("what Muster keeps is read only, and leads to its own screen", async () => 
   expect(await screen.getAttribute("href")).toBe("#/ns/shop/configs/checkout/app.yaml");
   expect(await page.getByRole("button", { name: "Delete" }).count()).toBe(0);
   await visitor.inspect("tree");
+  visitor.expectNoComplaints();
+});
+
+test("a secret shows a link to its config instead of data", async () => {
+  await stage.muster.call("PUT", "namespaces/vault");
+  await stage.muster.call("PUT", "namespaces/vault/configs/db.txt?secret=true", "hunter2");
+  const visitor = await stage.visitor();
+  const { page } = visitor;
+  await visitor.go("/tree/config/vault/db.txt");
+  await page.getByRole("heading", { name: "Encrypted secret" }).waitFor();
+  await page.getByRole("link", { name: "Config db.txt" }).waitFor();
+  expect(await page.getByRole("link", { name: "Download" }).count()).toBe(0);
   visitor.expectNoComplaints();
 });

@@ -35,9 +35,7 @@ export function NodeView({ node }: { node: NodeStat }) {
 
 function Contents({ node }: { node: NodeStat }) {
   if (node.path === "/") return <Beginning />;
-  // The server omits the attributes of user accounts.
-  const { attributes = {} }: Partial<NodeStat> = node;
-  if (!("secret" in attributes)) return <DataCard node={node} />;
+  if (!("secret" in node.attributes)) return <DataCard node={node} />;
   return (
     <Card isCompact>
       <CardTitle component="h2">Encrypted secret</CardTitle>

@@ -182,7 +182,7 @@ public class TreeResource {
     body.put("path", path.toString());
     body.putAll(StatJson.of(node));
     if (path.isAtOrUnder(Users.PATH)) {
-      body.remove("attributes"); // what is kept of passwords is for nobody
+      body.put("attributes", Map.of()); // they include password hashes
     }
     return Answer.of(200, state).withJson(body);
   }

@@ -22,6 +22,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -218,6 +219,19 @@ class SecretsTest {
       stat.then().statusCode(200).body("attributes.secret", equalTo("true"));
       demandsReveal(as(admin).header("If-None-Match", stat.header("ETag")).get(node).then());
     }
+  }
+
+  @Test
+  void treeReturnsEmptyAttributesForUsers() {
+    String user = "/access/users/tree-" + System.nanoTime();
+    json("{\"roles\":[\"admin\"],\"password\":\"correct horse battery\"}")
+        .put(API + user)
+        .then()
+        .statusCode(201);
+    as(admin)
+        .get(API + "/tree/muster" + user + "?stat=true")
+        .then()
+        .body("attributes", equalTo(Map.of()));
   }
 
   private String firstLeaf(String node) {
