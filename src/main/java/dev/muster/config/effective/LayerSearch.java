@@ -159,16 +159,10 @@ final class LayerSearch {
       return;
     }
     checkNotCircular(item);
-    for (Section section : parse(item, node).lowestFirst(profiles)) {
-      Activation activation = section.activation();
-      if (!activation.matches(profiles, client.labels())) {
-        ignored.add(
-            Ignored.because(
-                item,
-                "The document at line %d requires %s."
-                    .formatted(activation.line(), activation.describe())));
-        continue;
-      }
+    List<Section> sections = activeSections(item, parse(item, node));
+    // A canary is a layer even if none of it applies, so that the client can report on it.
+    for (Section section :
+        sections.isEmpty() && node != published ? List.of(Section.EMPTY) : sections) {
       for (Include include : section.includes()) {
         including.add(new Place(item, include.line()));
         include(
@@ -188,6 +182,23 @@ final class LayerSearch {
               section.properties()));
       checkLimit("layers", layers.size(), EffectiveLimits.LAYERS_MAX);
     }
+  }
+
+  private List<Section> activeSections(String item, ParsedItem parsed) {
+    List<Section> active = new ArrayList<>();
+    for (Section section : parsed.lowestFirst(profiles)) {
+      Activation activation = section.activation();
+      if (activation.matches(profiles, client.labels())) {
+        active.add(section);
+      } else {
+        ignored.add(
+            Ignored.because(
+                item,
+                "The document at line %d requires %s."
+                    .formatted(activation.line(), activation.describe())));
+      }
+    }
+    return active;
   }
 
   private void include(Include include, String why) {

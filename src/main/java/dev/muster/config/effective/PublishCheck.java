@@ -93,7 +93,7 @@ public final class PublishCheck {
   private boolean isSelfContained(String item) {
     Node node = Configs.find(state, namespace, item);
     if (node == null) {
-      return false;
+      return item.contains(".") && Format.ofName(item).filter(Format::isStructured).isEmpty();
     }
     Format format = Content.of(node).format(item);
     if (!format.isStructured() && LayerName.parse(item) == null) {

@@ -72,6 +72,24 @@ class EffectivePolls {
         .invoke((response, failure, cancelled) -> poll.end(response));
   }
 
+  /** A caller that gets the canary of at most one item. */
+  private record OneCanary(Viewer caller, @Nullable String canary) implements Viewer {
+    @Override
+    public boolean mayReveal(String item) {
+      return caller.mayReveal(item);
+    }
+
+    @Override
+    public void checkRead(String item) {
+      caller.checkRead(item);
+    }
+
+    @Override
+    public boolean receives(Rollout rollout) {
+      return rollout.item().equals(canary);
+    }
+  }
+
   /** One request. Its evaluations run one after another, on the event loop or on a worker. */
   private final class Poll implements Look, Viewer {
     private final RoutingContext context;
@@ -127,8 +145,8 @@ class EffectivePolls {
       begin(state);
       try {
         Layers layers = configs.layersAtOnce(state, question.client(), this);
-        return layers == null ? null : seen(state, layers);
-      } catch (EffectiveException e) {
+        return layers == null || !layers.withheld().isEmpty() ? null : seen(state, layers);
+      } catch (EffectiveException | Problem e) {
         return null; // a worker finds out whether a canary is to blame
       }
     }
@@ -137,9 +155,15 @@ class EffectivePolls {
     public Seen at(State state) {
       begin(state);
       try {
-        return seen(state, configs.layers(state, question.client(), this));
+        Layers layers = question.requireComplete(configs.layers(state, question.client(), this));
+        if (!layers.withheld().isEmpty()) {
+          reportCanaries(state, Code.NOT_ALLOWED);
+        }
+        return seen(state, layers);
       } catch (EffectiveException e) {
-        throw failure(state, e);
+        throw failure(state, EffectiveProblems.of(e, state));
+      } catch (Problem forbidden) {
+        throw failure(state, forbidden);
       }
     }
 
@@ -151,7 +175,7 @@ class EffectivePolls {
     private Seen seen(State state, Layers found) {
       // The tag must also move when a canary is withdrawn, which changes no item.
       Layers layers =
-          readable(question.requireComplete(found))
+          readable(found)
               .dependingOn(canaryAsker == null ? 0 : Rollouts.lastChanged(state, namespace));
       if (clientName != null && EntityTag.known(context).contains(layers.revision())) {
         listen(layers);
@@ -187,7 +211,7 @@ class EffectivePolls {
                 ? encode.get()
                 : encoded.bytes(key, items, encode);
       } catch (EffectiveException e) {
-        throw failure(state, e);
+        throw failure(state, EffectiveProblems.of(e, state));
       }
       if (clientName != null) {
         layers
@@ -200,28 +224,36 @@ class EffectivePolls {
           : response.withHeader(ConfigItemResource.ROLLOUT, "true");
     }
 
-    /** A client cannot report a canary that it never received, so the server reports for it. */
-    private Problem failure(State state, EffectiveException e) {
-      if (clientName != null && !canaries.isEmpty() && worksWithoutCanaries(state)) {
-        // The detail may quote other items, which readers of the report need not have access to.
-        String reason =
-            "The effective configuration fails with " + EffectiveProblems.code(e).text() + ".";
-        for (Rollout canary : canaries.values()) {
-          var unused =
-              deliveries.said(namespace, canary.item(), clientName, canary.revision(), reason);
-        }
-      }
-      return EffectiveProblems.of(e, state);
+    private Problem failure(State state, Problem problem) {
+      reportCanaries(state, problem.code());
+      return problem;
     }
 
-    private boolean worksWithoutCanaries(State state) {
-      Viewer stable = item -> mayReveal(item);
+    /**
+     * Reports the canaries that break the configuration, because the client never gets to apply
+     * them: those that fail alone, or else all of them.
+     */
+    private void reportCanaries(State state, Code code) {
+      if (clientName == null || canaries.isEmpty() || failsWith(state, null)) {
+        return;
+      }
+      List<Rollout> broken =
+          canaries.values().stream().filter(canary -> failsWith(state, canary.item())).toList();
+      // The error's detail may quote items that readers of the report have no access to.
+      String reason = "The effective configuration fails with " + code.text() + ".";
+      for (Rollout canary : broken.isEmpty() ? canaries.values() : broken) {
+        var unused =
+            deliveries.said(namespace, canary.item(), clientName, canary.revision(), reason);
+      }
+    }
+
+    private boolean failsWith(State state, @Nullable String canary) {
       try {
-        EffectiveConfigs.merge(
-            configs.layers(state, question.client(), stable), question.resolve());
+        Layers layers = configs.layers(state, question.client(), new OneCanary(this, canary));
+        EffectiveConfigs.merge(layers, question.resolve());
+        return !layers.withheld().isEmpty();
+      } catch (EffectiveException | Problem e) {
         return true;
-      } catch (EffectiveException e) {
-        return false;
       }
     }
 

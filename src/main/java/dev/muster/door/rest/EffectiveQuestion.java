@@ -107,14 +107,13 @@ record EffectiveQuestion(
     Query query = Query.of(context, known);
     RequestPath path = RequestPath.of(context);
     Audience.Asker asker = RolloutQuery.asker(context);
-    SortedMap<String, String> labels = new TreeMap<>(asker.labels());
-    labels.putAll(labels(query.text(LABELS)));
+
     Client client =
         new Client(
             ConfigProblems.namespace(path),
             path.from(5),
             profiles(query.text(PROFILE)),
-            labels,
+            labels(query.text(LABELS)),
             items(query.text(ITEMS)),
             extensions(query.text(EXTENSIONS)));
     Form form = form(query.text(AS, "json"));

@@ -256,7 +256,8 @@ final class EventStream {
     }
     return lastStart < 0
         ? ""
-        : text.insert(lastStart, "id: " + events.get(0).revision() + "\n").toString();
+        : text.insert(lastStart, "id: " + Math.max(after, events.get(0).revision()) + "\n")
+            .toString();
   }
 
   /** Whether it goes on; one that is not for its client any more ends. */

@@ -61,7 +61,8 @@ class PublishWarnings {
 
   /** Returns the warnings for a state in which the items have changed. Call it on a worker. */
   List<String> find(RoutingContext context, State state, String namespace, Set<String> items) {
-    return describe(context, check(context, state, namespace, items));
+    PublishCheck check = check(context, state, namespace, items);
+    return check.isNeeded() ? describe(context, check) : List.of();
   }
 
   /** Returns the warnings that publishing a request would cause. Its secrets count as empty. */

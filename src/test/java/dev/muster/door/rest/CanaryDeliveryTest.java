@@ -3,6 +3,7 @@ package dev.muster.door.rest;
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.hasSize;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,6 +15,7 @@ import io.restassured.response.ValidatableResponse;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,12 +126,24 @@ class CanaryDeliveryTest extends EffectiveRequests {
   @ValueSource(strings = {"muster.include: missing.yml", "retries: ${retries}"})
   void aCanaryThatCannotBeMergedIsReportedAsFailed(String content) {
     put(ITEM, "retries: 3");
+    put("application.yml", "timeout: 1");
+    String healthy = url("rollouts").replace(ITEM, "application.yml");
+    given().body("timeout: 2").put(healthy + "?clients=canary").then().statusCode(201);
     startCanary(content);
     read("canary", "").statusCode(422);
     awaitDelivery("canary", canaryRevision());
     assertEquals(
         Deliveries.Result.FAILED,
         Deliveries.of(ledger.local(), namespace, ITEM, canaryRevision()).get(0).result());
+    everyDeliveryIsNoted();
+    assertEquals(List.of(), Deliveries.recipients(ledger.local(), namespace, "application.yml"));
+  }
+
+  @Test
+  void aCanaryWithNoActiveDocumentIsStillALayer() {
+    put(ITEM, "retries: 3");
+    startCanary("spring.config.activate.on-profile: typo\nretries: 5");
+    read("canary", "").body("layers.rollout", contains(true)).body("properties", hasSize(0));
   }
 
   @Test

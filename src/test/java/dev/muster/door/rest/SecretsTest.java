@@ -30,6 +30,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each way to a secret, for who may reveal it and for who may read all else. */
@@ -200,6 +201,31 @@ class SecretsTest {
         .body("ignored", hasSize(0));
     as(narrow).get(shop + "/effective/other").then().statusCode(403);
     as(narrow).get(shop + "/effective/web?items=other.yaml").then().statusCode(403);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/configs/cart.yaml, 403", "/configs, 200"})
+  void aCanaryThatIncludesWhatTheClientMayNotSeeIsReportedAsFailed(String readable, int status) {
+    String client =
+        token("client-" + NAMES.get(), "\"read\"", shop.substring(API.length()) + readable);
+    as(writer).body("k: 1").put(shop + "/configs/cart.yaml").then().statusCode(201);
+    as(writer)
+        .body("muster.include: db.yaml")
+        .put(shop + "/rollouts/cart.yaml?percent=100")
+        .then()
+        .statusCode(201);
+    as(client)
+        .header("Muster-Client", "cart-1")
+        .get(shop + "/effective/cart")
+        .then()
+        .statusCode(status);
+    Http.await(
+        "the failure is recorded",
+        () ->
+            as(admin)
+                .get(shop + "/reports/cart.yaml?failed=true")
+                .asString()
+                .contains("not-allowed"));
   }
 
   @Test

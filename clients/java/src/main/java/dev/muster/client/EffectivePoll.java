@@ -42,7 +42,7 @@ final class EffectivePoll {
 
   EffectivePoll(Muster.Parts parts, EffectiveQuery query, Runnable onChange) {
     this.parts = parts;
-    this.path = query.path(parts.namespace());
+    this.path = query.path(parts.namespace(), parts.labels());
     this.hasRequiredItems = query.hasRequiredItems();
     this.onChange = onChange;
     this.backoff = new Backoff(parts.random(), Limits.BACKOFF_MAX_MILLIS);

@@ -51,12 +51,13 @@ public final class EffectiveQuery {
   }
 
   /** Omits unused parameters, because older servers reject the ones they do not know. */
-  String path(String namespace) {
+  String path(String namespace, String labels) {
     return Paths.namespace(namespace)
         + "/effective/"
         + Paths.encode(app, "/")
         + "?resolve=false"
         + parameter("profile", profiles)
+        + parameter("labels", labels.isEmpty() ? List.of() : List.of(labels))
         + parameter("items", items)
         + parameter("extensions", extensions);
   }

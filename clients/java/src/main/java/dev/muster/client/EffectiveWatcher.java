@@ -24,7 +24,6 @@ final class EffectiveWatcher implements EffectiveWatch {
   private final Muster.Parts parts;
   private final ConfigReports reports;
   private final String path;
-  private final String cacheKey;
   private final Consumer<EffectiveConfig> listener;
   private final Consumer<EffectiveWatch> onClose;
   private final Mailbox<State> mailbox;
@@ -40,8 +39,7 @@ final class EffectiveWatcher implements EffectiveWatch {
       Consumer<EffectiveWatch> onClose) {
     this.parts = parts;
     this.reports = reports;
-    this.path = query.path(parts.namespace());
-    this.cacheKey = path + "#" + parts.labels(); // Labels select variants.
+    this.path = query.path(parts.namespace(), parts.labels());
     this.listener = listener;
     this.onClose = onClose;
     this.mailbox = parts.mailbox(this::state, this::receive);
@@ -101,19 +99,16 @@ final class EffectiveWatcher implements EffectiveWatch {
 
   private void recover(MusterException failure) {
     // Either error may come from a canary alone, in which case the stable version still loads.
-    if (failure.status() == FORBIDDEN || (failure.status() == UNMERGEABLE && !ready.isDone())) {
-      Version stable = fetchStable().orElse(null);
-      if (stable != null && failure.status() == FORBIDDEN) {
-        reportForbiddenCanaries(stable.config());
-      }
-      if (stable != null && !ready.isDone()) {
+    if (failure.status() == FORBIDDEN || failure.status() == UNMERGEABLE) {
+      Version stable = ready.isDone() ? null : fetchStable().orElse(null);
+      if (stable != null) {
         apply(stable);
         ready.complete(null);
       }
-    }
-    if (failure.status() == UNMERGEABLE) {
       // The server reports such a canary on the client's behalf, superseding the last report.
       acceptedLayers().forEach(layer -> reports.invalidate(layer.item()));
+    }
+    if (failure.status() == UNMERGEABLE) {
       ready.completeExceptionally(failure);
     } else if (!ready.isDone() && offerCached()) {
       ready.complete(null);
@@ -167,29 +162,6 @@ final class EffectiveWatcher implements EffectiveWatch {
     }
   }
 
-  /** The error names no canary, so its revision is found by reading the items. */
-  private void reportForbiddenCanaries(EffectiveConfig stable) {
-    List<Layer> running = acceptedLayers();
-    for (Layer layer : stable.layers()) {
-      fetch(Paths.item(parts.namespace(), layer.item()))
-          .filter(item -> item.headers().firstValue("Muster-Rollout").isPresent())
-          .map(item -> new Layer(layer.item(), item.etag(), true, layer.isSecret()))
-          // Check again: the fault may have been in a stable item that was just fixed.
-          .filter(canary -> !running.contains(canary) && stillFails())
-          .ifPresent(
-              canary ->
-                  reports.report(
-                      this,
-                      canary.item(),
-                      canary.revision(),
-                      "No permission for an included item"));
-    }
-  }
-
-  private boolean stillFails() {
-    return fetch(path).filter(answer -> decode(answer).isEmpty()).isPresent();
-  }
-
   private Optional<Version> fetchStable() {
     return fetch(path + "&rollouts=false").flatMap(EffectiveWatcher::decode);
   }
@@ -215,13 +187,13 @@ final class EffectiveWatcher implements EffectiveWatch {
 
   private @Nullable Snapshot readCache() {
     DiskCache cache = parts.cache();
-    return cache == null ? null : cache.read(cacheKey);
+    return cache == null ? null : cache.read(path);
   }
 
   private void writeCache(Version version) {
     DiskCache cache = parts.cache();
     if (cache != null) {
-      cache.writeFollowed(cacheKey, version.raw());
+      cache.writeFollowed(path, version.raw());
     }
   }
 

@@ -101,15 +101,9 @@ class EffectiveWatchTest extends ServedTest {
   }
 
   @Test
-  void reportsACanaryThatIncludesAForbiddenItemAndStartsOnStable() throws Exception {
-    Told forbidden = FakeServer.problem(403, "not-allowed", "");
-    server.tell(
-        forbidden,
-        version(9, 7, "3"),
-        FakeServer.item(9, "").with("Muster-Rollout", "true"),
-        forbidden);
+  void startsOnStableIfACanaryIncludesAForbiddenItem() throws Exception {
+    server.tell(FakeServer.problem(403, "not-allowed", ""), version(9, 7, "3"));
     watch().ready().get();
-    expectReport("revision=9&failed=No%20permission%20for%20an%20included%20item");
     assertEquals(server.asked(0).path() + "&rollouts=false", server.asked(1).path());
     assertEquals(List.of("3"), accepted);
   }
