@@ -165,7 +165,8 @@ public final class Deliveries {
     return new Outcome.Refused(
         Outcome.Reason.UNKNOWN_RELEASE,
         ("Item '%s' never had revision %d; its current revision is %d. Send the ETag of the"
-                + " content that the client received, without the quotes.")
+                + " content that the client received, without the quotes."
+                + " For an effective configuration, send the revision of the layer.")
             .formatted(item, revision, current),
         current);
   }

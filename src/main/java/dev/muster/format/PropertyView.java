@@ -35,6 +35,7 @@ import java.util.regex.Pattern;
  */
 public final class PropertyView {
   private static final Pattern LEADING_ZERO = Pattern.compile("[-+]?0\\d+");
+  private static final Pattern LOCAL_TAG = Pattern.compile("![^!<].*");
   private static final Pattern QUARKUS = Pattern.compile("(%[^.]+\\.)?quarkus\\.");
 
   private final Map<String, Property> properties = new LinkedHashMap<>();
@@ -101,7 +102,7 @@ public final class PropertyView {
         add(key + "[" + i + "]", effective + "[" + i + "]", item, item.span());
       }
     } else {
-      put(key, effective.equals(key) ? key : effective, keepingZeros(value), place);
+      put(key, effective.equals(key) ? key : effective, asWritten(value), place);
     }
   }
 
@@ -127,15 +128,20 @@ public final class PropertyView {
     return document.text().substring(span.start(), span.end());
   }
 
-  /** A postcode or PIN would lose its zeros as a YAML integer. */
-  private Value keepingZeros(Value value) {
-    if (document.format() != Format.YAML || kind(value) != Kind.INTEGER) {
+  /**
+   * Keeps text that YAML would lose: the zeros of {@code 0731}, and {@code !prod}, a tag without a
+   * value.
+   */
+  private Value asWritten(Value value) {
+    if (document.format() != Format.YAML
+        || !(value instanceof Scalar scalar)
+        || (scalar.type() != Value.ScalarType.INTEGER && !scalar.text().isEmpty())) {
       return value;
     }
     String written = written(value.span());
-    String digits = written.substring(written.lastIndexOf(' ') + 1); // after an anchor
-    return LEADING_ZERO.matcher(digits).matches()
-        ? new Scalar(Value.ScalarType.STRING, digits, value.span())
+    String text = written.substring(written.lastIndexOf(' ') + 1); // after an anchor
+    return LEADING_ZERO.matcher(text).matches() || LOCAL_TAG.matcher(text).matches()
+        ? new Scalar(Value.ScalarType.STRING, text, value.span())
         : value;
   }
 

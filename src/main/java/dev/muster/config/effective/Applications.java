@@ -7,6 +7,7 @@ import dev.muster.core.State;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,6 +53,18 @@ public record Applications(List<Application> all, List<String> sharedProfiles, b
     }
   }
 
+  /**
+   * Returns whether an item is named like a profile's file but is in a folder where it is no layer.
+   */
+  public static boolean isMisplaced(String item) {
+    LayerName name = LayerName.parse(item);
+    return name != null
+        && !name.folder().isEmpty()
+        && name.profileAfter(LayerName.DEFAULTS) == null
+        && name.profileAfter(name.folder()) == null
+        && !guessApp(name, Set.of(), Set.of()).equals(name.base());
+  }
+
   private record File(String item, Node node, LayerName name) {}
 
   /**
@@ -80,29 +93,42 @@ public record Applications(List<Application> all, List<String> sharedProfiles, b
     SortedSet<String> shared = new TreeSet<>();
     Map<String, SortedSet<String>> profiles = new HashMap<>(Map.of("", shared));
     SortedMap<String, SortedSet<String>> items = new TreeMap<>();
+    // order-service-prod.yml shows that order-service.yml is not a profile of order.yml.
+    Set<String> known = new HashSet<>();
+    for (File file : files) {
+      String app = guessApp(file.name, Set.of(), Set.of());
+      if (isAmbiguous(file.name) && !app.equals(file.name.base())) {
+        known.add(app);
+      }
+    }
     Extent read = Extent.NONE;
     for (File file : files) {
-      String app =
-          isAmbiguous(file.name) ? guessApp(file.name, items.keySet(), shared) : file.name.folder();
+      String app = isAmbiguous(file.name) ? guessApp(file.name, known, shared) : file.name.folder();
       String profile =
           file.name.profileAfter(
               file.name.profileAfter(LayerName.DEFAULTS) == null ? app : LayerName.DEFAULTS);
       if (profile == null) {
         continue;
       }
-      items.computeIfAbsent(app, first -> new TreeSet<>()).add(file.item);
-      SortedSet<String> own = profiles.computeIfAbsent(app, first -> new TreeSet<>());
-      if (!profile.isEmpty()) {
-        own.add(profile);
-      }
-      if (read.bytes() > EffectiveLimits.KEYS_BYTES_MAX
-          || read.properties() > EffectiveLimits.KEYS_PROPERTIES_MAX) {
-        truncated = true;
-      } else if (!Content.of(file.node).isSealed()) {
+      boolean isExhausted =
+          read.bytes() > EffectiveLimits.KEYS_BYTES_MAX
+              || read.properties() > EffectiveLimits.KEYS_PROPERTIES_MAX;
+      truncated |= isExhausted;
+      Set<String> mentioned = new HashSet<>(profile.isEmpty() ? Set.of() : Set.of(profile));
+      if (!isExhausted && !Content.of(file.node).isSealed()) {
         ParsedItem parsed = reader.read(file.item, file.node);
         read = read.plus(parsed.extent());
-        parsed.sections().forEach(section -> own.addAll(section.profiles()));
+        if (parsed.fault() != null
+            && isAmbiguous(file.name)
+            && file.item.endsWith(".json")
+            && !known.contains(file.name.base())) {
+          continue; // data, such as a list of rules
+        }
+        parsed.sections().forEach(section -> mentioned.addAll(section.profiles()));
       }
+      known.add(app);
+      items.computeIfAbsent(app, first -> new TreeSet<>()).add(file.item);
+      profiles.computeIfAbsent(app, first -> new TreeSet<>()).addAll(mentioned);
     }
     items.remove("");
     List<Application> all = new ArrayList<>();

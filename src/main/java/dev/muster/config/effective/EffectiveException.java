@@ -63,7 +63,10 @@ public final class EffectiveException extends RuntimeException {
 
   static EffectiveException cycle(String what, List<String> cycle, List<Place> places) {
     return new EffectiveException(
-            Reason.REFERENCE_CYCLE, "Circular %s: %s".formatted(what, String.join(" -> ", cycle)))
+            Reason.REFERENCE_CYCLE,
+            "Circular %s in %s, line %d: %s"
+                .formatted(
+                    what, places.get(0).item, places.get(0).line, String.join(" -> ", cycle)))
         .with("cycle", List.copyOf(cycle))
         .with("places", List.copyOf(places));
   }

@@ -101,6 +101,15 @@ final class LayerSearch {
     }
     dependOn(folder.stat().childrenRevision());
     List<String> extensions = name.extensions(client.extensions());
+    // A Nacos data ID may have a type instead of an extension.
+    boolean mayBeBare =
+        name.equals(new LayerName("", client.app()))
+            && !name.base().equals(LayerName.DEFAULTS)
+            && client.extensions().equals(Client.EXTENSIONS);
+    Node bare = mayBeBare ? folder.child(name.base()) : null;
+    if (bare != null && isItem(bare) && Content.of(bare).format(name.base()).isStructured()) {
+      addIf(isEnabled, name.base(), bare, why);
+    }
     for (String extension : extensions) {
       String file = name.base() + "." + extension;
       Node node = folder.child(file);

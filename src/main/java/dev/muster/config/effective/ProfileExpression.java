@@ -16,7 +16,9 @@ final class ProfileExpression {
   private final Deque<String> tokens = new ArrayDeque<>();
 
   private ProfileExpression(String text) {
-    for (var tokenizer = new StringTokenizer(text, OPERATORS, true); tokenizer.hasMoreTokens(); ) {
+    for (var tokenizer =
+            new StringTokenizer(text.replace("&&", "&").replace("||", "|"), OPERATORS, true);
+        tokenizer.hasMoreTokens(); ) {
       String token = tokenizer.nextToken().strip();
       if (!token.isEmpty()) {
         tokens.add(token);

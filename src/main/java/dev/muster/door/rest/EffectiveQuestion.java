@@ -49,7 +49,7 @@ record EffectiveQuestion(
   private static final Set<String> PARAMETERS =
       Set.of(Query.CONSISTENCY, PROFILE, LABELS, AS, RESOLVE, ITEMS, EXTENSIONS);
 
-  private static final Pattern EXTENSION_LIST = Pattern.compile("[\\w.-]+(,[\\w.-]+){0,15}");
+  private static final Pattern EXTENSION_LIST = Pattern.compile("\\w[\\w.-]*(,\\w[\\w.-]*){0,15}");
   private static final Pattern LABEL =
       Pattern.compile(
           "([A-Za-z0-9][A-Za-z0-9._/-]{0,%1$d})=([^,\\p{Cntrl}]{0,%2$d})"

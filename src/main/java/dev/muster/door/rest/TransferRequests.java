@@ -6,6 +6,7 @@ import dev.muster.config.ContentDiff;
 import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
 import dev.muster.config.Publication;
+import dev.muster.config.effective.Applications;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.Plan;
 import dev.muster.config.transfer.TransferException;
@@ -295,9 +296,28 @@ final class TransferRequests {
         planned.bundle.skipped().stream()
             .map(skipped -> new SkippedFile(skipped.file(), skipped.why()))
             .toList(),
-        Stream.of(planned.bundle.warnings(), planned.plan.warnings(), mergeWarnings)
+        Stream.of(
+                planned.bundle.warnings(),
+                planned.plan.warnings(),
+                misplaced(planned.plan),
+                mergeWarnings)
             .flatMap(List::stream)
             .toList());
+  }
+
+  private static List<String> misplaced(Plan plan) {
+    return plan.steps().stream()
+        .filter(step -> step.action() == Plan.Action.CREATE)
+        .map(Plan.Step::name)
+        .filter(Applications::isMisplaced)
+        .limit(1)
+        .map(
+            item ->
+                "Files such as '"
+                    + item
+                    + "' are not layers of any application. Import their folder with root=FOLDER,"
+                    + " or name them in muster.include.")
+        .toList();
   }
 
   private static int count(Plan plan, Plan.Action action) {

@@ -50,6 +50,8 @@ class ProfilesTest {
   @ValueSource(
       strings = {
         "spring.profiles: docker",
+        "spring.profiles: docker || x",
+        "spring.config.activate.on-profile: !default",
         "spring: {profiles: [x, docker]}",
         "spring.config.activate.onProfile: docker"
       })
@@ -57,6 +59,22 @@ class ProfilesTest {
     shop.put("application.yml", "k: 1\n---\n" + condition + "\nk: 2");
     assertEquals("k=1", Shop.text(shop.effective("cart")));
     assertEquals("k=2", Shop.text(shop.effective("cart", "docker")));
+  }
+
+  @Test
+  void aTypedItemWithoutAnExtensionIsALayer() {
+    shop.optIn().put("pay", "application/yaml", "a: 1\nb: 1", Map.of()).put("pay.yml", "b: 2");
+    assertEquals("a=1\nb=2", Shop.text(shop.effective("pay")));
+  }
+
+  @Test
+  void aNameWithProfilesOfItsOwnIsAnApplication() {
+    shop.put("order.yml", "").put("order-api.yml", "").put("order-api-prod.yml", "");
+    assertEquals(
+        List.of(List.of("order.yml"), List.of("order-api-prod.yml", "order-api.yml")),
+        shop.configs.applications(shop.state(), Shop.NAMESPACE).all().stream()
+            .map(Application::items)
+            .toList());
   }
 
   @Test

@@ -31,7 +31,7 @@ class PublishWarningsTest extends EffectiveRequests {
       value = {
         "cart/application.yml | - a | must be a mapping",
         "application.yml | muster.include: db.yml | includes 'db.yml'",
-        "cart-prod.yml | a: ${a} | with profile prod fails: Circular reference: a -> a",
+        "cart-prod.yml | a: ${a} | with profile prod fails: Circular reference in cart-prod.yml",
         "cart.properties | %qa.a=${a} | with profile qa",
         "cart.yml | spring.profiles: (a | malformed",
         "cart+eu.yml?labels=for.zone=eu | a: ${a} | a -> a"
@@ -57,7 +57,7 @@ class PublishWarningsTest extends EffectiveRequests {
   void itemsThatNoFailingConfigurationUsesDoNotWarn() {
     put("cart.yml", "a: ${a}");
     send("PUT", "configs/billing.yml", "b: ${c:1}").statusCode(201).body("warnings", nullValue());
-    send("PUT", "configs/data/list.json", "[1]").statusCode(201).body("warnings", nullValue());
+    send("PUT", "configs/flow-rules.json", "[1]").statusCode(201).body("warnings", nullValue());
   }
 
   @Test
@@ -75,6 +75,13 @@ class PublishWarningsTest extends EffectiveRequests {
     warns(
         given().get(Http.API + "/namespaces/" + namespace + "/change-requests/" + number).then(),
         "includes 'shared/db.yml'");
+  }
+
+  @Test
+  void aTransferPointsOutProfileFilesInTheWrongFolder() {
+    String source = Http.namespace();
+    Http.put(source, "gateway/shop-gateway-prod.yml", "k: 1");
+    warns(send("POST", "copy?from=" + source, ""), "root=FOLDER");
   }
 
   @Test
