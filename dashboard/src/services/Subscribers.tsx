@@ -67,7 +67,7 @@ const COLUMNS: readonly Column<Subscriber>[] = [
 /** Who follows the instances of a service, and which revision of them each has. */
 export function Subscribers({ name }: { name: ServiceName }) {
   const query = useSubscribers(name);
-  const at = `$api/namespaces/${name.namespace}/services/${name.service}/instances`;
+  const at = `$api/namespaces/${name.namespace}/services/${encodeURIComponent(name.service)}/instances`;
   return (
     <Loaded query={query}>
       {({ subscribers, total, silentNodes, notKept }) => (

@@ -57,7 +57,7 @@ function Editor({
       <Teach
         title="No weight overrides"
         icon={BalanceIcon}
-        curl={`curl -X PUT $api/namespaces/${name.namespace}/services/${name.service}/weights -H 'Content-Type: application/json' -d '{"weights": [{"where": "version=2.1", "weight": 10}, {"where": "version=2.0", "weight": 90}]}'`}
+        curl={`curl -X PUT $api/namespaces/${name.namespace}/services/${encodeURIComponent(name.service)}/weights -H 'Content-Type: application/json' -d '{"weights": [{"where": "version=2.1", "weight": 10}, {"where": "version=2.0", "weight": 90}]}'`}
       >
         <p>
           Instances use their registered weight. Override it by selector to shift traffic for a
