@@ -78,7 +78,8 @@ function List({ name, chosen }: { name: ServiceName; chosen: string }) {
 }
 
 function NoInstance({ name: { namespace, service } }: { name: ServiceName }) {
-  const at = `$api/namespaces/${namespace}/services/${service}/instances/${service}-1`;
+  const name = encodeURIComponent(service);
+  const at = `$api/namespaces/${namespace}/services/${name}/instances/${name}-1`;
   return (
     <Teach
       title="No instances"

@@ -55,20 +55,20 @@ class ContentsTest {
   }
 
   @Test
-  void textIsUtf8WithoutAByteOrderMark() {
+  void textIsValidInItsCharset() {
     String namespace = Http.namespace();
     put(namespace, "x.txt", new byte[] {'a', '\n', (byte) 0xC3, '('})
         .statusCode(422)
         .body("problems[0].line", equalTo(2));
     put(namespace, "x.txt", new byte[] {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF, 'a'})
-        .statusCode(422);
+        .statusCode(201);
     given()
         .config(Http.AS_IS)
         .contentType("text/plain; charset=iso-8859-1")
         .body("x")
         .put(Http.item(namespace, "x.txt"))
         .then()
-        .statusCode(201); // kept with the charset that it says
+        .statusCode(200); // kept with the charset that it says
   }
 
   @Test

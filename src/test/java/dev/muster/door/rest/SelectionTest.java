@@ -310,9 +310,9 @@ class SelectionTest extends WaitingRequests {
         "?where=a%20b | joined by",
         "?port= | port",
         "?zone= | zone",
-        "?spillBelow=2 | goes with 'zone'",
-        "?subset=2 | goes with 'subset'",
-        "?client=x | goes with 'subset'",
+        "?spillBelow=2 | requires 'zone'",
+        "?subset=2 | together with 'subset'",
+        "?client=x | together with 'subset'",
         "?subset=0&client=x | subset",
         "?form=json | compact",
         "?form=compact&limit=2 | cannot be combined"
