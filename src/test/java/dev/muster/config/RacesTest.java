@@ -59,7 +59,8 @@ class RacesTest {
     Change taken = new Change.Ensure(Path.of(path), Life.persistent());
     inBetween.add(() -> ledger.submit(new Command.Transact(List.of(), List.of(taken))).join());
     Outcome refused = new Namespaces(slow).put("topics", "", NONE).join();
-    assertTrue(refused.toString().contains(path + " belongs to a ZooKeeper client"), refused::toString);
+    assertTrue(
+        refused.toString().contains(path + " belongs to a ZooKeeper client"), refused::toString);
   }
 
   /** A program that looks for services before there is a namespace leaves such a node. */
