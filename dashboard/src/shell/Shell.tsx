@@ -55,13 +55,12 @@ export function Shell() {
 }
 
 function Frame() {
-  const { pathname, key } = useLocation();
+  const { pathname } = useLocation();
   const fallback = useDefaultNamespace();
   const named = namespaceOf(pathname) ?? fallback;
   const isUnknown = useUnknown()(named);
   const namespace = isUnknown ? "" : named;
-  /** Where the palette was opened: it is gone as soon as one is elsewhere, such as by the browser's Back. */
-  const [findingAt, setFindingAt] = useState<string>();
+  const [isPaletteOpen, setPaletteOpen] = useState(false);
   const [menu, setMenu] = useState(!NARROW.matches);
 
   useEffect(() => {
@@ -75,12 +74,18 @@ function Frame() {
       if (event.key.toLowerCase() === "k" && (event.ctrlKey || event.metaKey)) {
         event.preventDefault();
         // A dialog is finished or closed first: Escape would end both.
-        if (document.querySelector("[aria-modal=true]") === null) setFindingAt(key);
+        if (document.querySelector("[aria-modal=true]") === null) setPaletteOpen(true);
       }
     };
+    // Back and Forward close the palette. A page that finishes loading behind it does not.
+    const close = () => setPaletteOpen(false);
     document.addEventListener("keydown", listen);
-    return () => document.removeEventListener("keydown", listen);
-  }, [key]);
+    window.addEventListener("popstate", close);
+    return () => {
+      document.removeEventListener("keydown", listen);
+      window.removeEventListener("popstate", close);
+    };
+  }, []);
 
   return (
     <Page
@@ -89,7 +94,7 @@ function Frame() {
           namespace={namespace}
           menu={menu}
           onMenu={setMenu}
-          onFind={() => setFindingAt(key)}
+          onFind={() => setPaletteOpen(true)}
         />
       }
       sidebar={
@@ -121,9 +126,7 @@ function Frame() {
       <Suspense>
         {isUnknown && pathname.startsWith("/ns/") ? <NoNamespace name={named} /> : <Outlet />}
       </Suspense>
-      {findingAt === key && (
-        <Palette namespace={namespace} onClose={() => setFindingAt(undefined)} />
-      )}
+      {isPaletteOpen && <Palette namespace={namespace} onClose={() => setPaletteOpen(false)} />}
       <Notices />
     </Page>
   );
