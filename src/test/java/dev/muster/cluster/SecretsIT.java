@@ -3,6 +3,7 @@ package dev.muster.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -255,6 +257,11 @@ class SecretsIT {
       Deque<String> paths = new ArrayDeque<>(List.of("/"));
       while (!paths.isEmpty()) {
         String path = paths.remove();
+        if (path.equals("/config/shop/db.yaml")) {
+          assertThrows(
+              KeeperException.NoAuthException.class, () -> client.getData(path, false, null));
+          continue;
+        }
         byte[] data = client.getData(path, false, null);
         if (data != null) {
           shown.writeBytes(data);
