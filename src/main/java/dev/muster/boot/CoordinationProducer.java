@@ -1,11 +1,11 @@
 package dev.muster.boot;
 
-import dev.muster.coordination.Sessions;
 import dev.muster.coordination.Steps;
 import dev.muster.coordination.Turns;
 import dev.muster.coordination.sync.Claims;
 import dev.muster.duty.Heartbeats;
 import dev.muster.ledger.Ledger;
+import dev.muster.session.Sessions;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 

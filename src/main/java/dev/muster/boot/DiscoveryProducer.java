@@ -1,6 +1,5 @@
 package dev.muster.boot;
 
-import dev.muster.coordination.Sessions;
 import dev.muster.discovery.Discovery;
 import dev.muster.discovery.Draining;
 import dev.muster.discovery.Hosts;
@@ -12,6 +11,7 @@ import dev.muster.discovery.Zones;
 import dev.muster.discovery.check.AddressPolicy;
 import dev.muster.duty.Heartbeats;
 import dev.muster.ledger.Ledger;
+import dev.muster.session.Sessions;
 import dev.muster.tree.RawTree;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.enterprise.inject.Produces;

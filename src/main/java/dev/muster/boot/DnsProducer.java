@@ -1,9 +1,9 @@
 package dev.muster.boot;
 
-import dev.muster.door.dns.DnsListener;
-import dev.muster.door.dns.DnsServer;
-import dev.muster.door.dns.DnsSettings;
 import dev.muster.ledger.Ledger;
+import dev.muster.protocol.dns.DnsListener;
+import dev.muster.protocol.dns.DnsServer;
+import dev.muster.protocol.dns.DnsSettings;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.StartupEvent;

@@ -2,9 +2,9 @@ package dev.muster.boot;
 
 import dev.muster.audit.Journal;
 import dev.muster.audit.Outbox;
-import dev.muster.config.HistoryReaper;
-import dev.muster.config.RolloutProgress;
-import dev.muster.config.ScheduledRequests;
+import dev.muster.config.history.HistoryReaper;
+import dev.muster.config.review.ScheduledRequests;
+import dev.muster.config.rollout.RolloutProgress;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Rewrapping;
 import dev.muster.config.secret.Secrets;

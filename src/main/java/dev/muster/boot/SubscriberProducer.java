@@ -1,8 +1,8 @@
 package dev.muster.boot;
 
-import dev.muster.config.Configs;
-import dev.muster.config.DeliveryNotes;
-import dev.muster.config.Rollouts;
+import dev.muster.config.delivery.DeliveryRecorder;
+import dev.muster.config.item.Configs;
+import dev.muster.config.rollout.Rollouts;
 import dev.muster.core.Path;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
@@ -80,16 +80,16 @@ class SubscriberProducer {
 
   @Produces
   @Singleton
-  DeliveryNotes deliveryNotes(Ledger ledger, Peers peers) {
-    return DeliveryNotes.open(ledger, peers.self(), System::currentTimeMillis);
+  DeliveryRecorder deliveryNotes(Ledger ledger, Peers peers) {
+    return DeliveryRecorder.open(ledger, peers.self(), System::currentTimeMillis);
   }
 
   /** While there is a ledger to write to, but not for long: there may be no leader. */
-  void finish(@Observes ShutdownEvent event, DeliveryNotes notes) {
+  void finish(@Observes ShutdownEvent event, DeliveryRecorder notes) {
     notes.finish().completeOnTimeout(null, FINISH_MILLIS_MAX, TimeUnit.MILLISECONDS).join();
   }
 
-  void close(@Disposes DeliveryNotes notes) {
+  void close(@Disposes DeliveryRecorder notes) {
     notes.close();
   }
 

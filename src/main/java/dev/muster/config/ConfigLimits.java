@@ -29,7 +29,7 @@ public final class ConfigLimits {
   public static final int PROPERTY_VALUE_BYTES_MAX = 64 << 10;
 
   /** Namespaces whose items are kept counted. */
-  static final int COUNTED_MAX = 1 << 12;
+  public static final int COUNTED_MAX = 1 << 12;
 
   /** Of a namespace; it can be given less. */
   public static final long ITEMS_MAX = 10_000_000;
@@ -55,7 +55,7 @@ public final class ConfigLimits {
   public static final int ROLLOUT_NAMES_BYTES_MAX = 2 << 10;
 
   /** Plans of rollouts that are kept as they were read, on each node. */
-  static final int PLANS_KEPT_MAX = 256;
+  public static final int PLANS_KEPT_MAX = 256;
 
   public static final int ROLLOUT_STEPS_MAX = 16;
   public static final long ROLLOUT_WAIT_MILLIS_MIN = 1_000;
@@ -71,7 +71,7 @@ public final class ConfigLimits {
   public static final long DELIVERIES_KEPT_MILLIS = 86_400_000;
 
   /** By how much later, at most, where it is kept together with what others were given. */
-  static final long DELIVERIES_MERGED_MILLIS = DELIVERIES_KEPT_MILLIS / 8;
+  public static final long DELIVERIES_MERGED_MILLIS = DELIVERIES_KEPT_MILLIS / 8;
 
   /** Revisions of an item that are known of one client. */
   public static final int DELIVERIES_OF_CLIENT_MAX = 5;
@@ -82,18 +82,18 @@ public final class ConfigLimits {
   /** Of all items together: this part of the data budget. */
   public static final int DELIVERIES_SHARE = 16;
 
-  static final int DELIVERY_PAGES_MAX = 32;
+  public static final int DELIVERY_PAGES_MAX = 32;
 
   /** A page that weighs more stays by itself. */
-  static final int DELIVERY_PAGE_BYTES = 48 << 10;
+  public static final int DELIVERY_PAGE_BYTES = 48 << 10;
 
-  static final int DELIVERIES_AT_ONCE_MAX = 500;
+  public static final int DELIVERIES_AT_ONCE_MAX = 500;
 
   /** Not yet written, on each node; more are not known. */
-  static final int DELIVERIES_WAITING_MAX = 100_000;
+  public static final int DELIVERIES_WAITING_MAX = 100_000;
 
   /** Those that are not written twice if the client asks again, on each node. */
-  static final int DELIVERIES_REMEMBERED_MAX = 50_000;
+  public static final int DELIVERIES_REMEMBERED_MAX = 50_000;
 
   /** Approvals that a namespace may demand, and that a change request keeps. */
   public static final int APPROVALS_MAX = 10;
@@ -112,7 +112,7 @@ public final class ConfigLimits {
   public static final int REQUESTS_KEPT_MAX = 1_000;
 
   /** With each one that is made. */
-  static final int REQUESTS_FORGOTTEN_AT_ONCE_MAX = 16;
+  public static final int REQUESTS_FORGOTTEN_AT_ONCE_MAX = 16;
 
   public static final int REQUEST_ITEMS_MAX = 32;
 

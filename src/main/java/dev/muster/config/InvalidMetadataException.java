@@ -6,7 +6,7 @@ public final class InvalidMetadataException extends RuntimeException {
 
   private final String field;
 
-  InvalidMetadataException(String field, String message) {
+  public InvalidMetadataException(String field, String message) {
     super(message, null, false, false);
     this.field = field;
   }

@@ -1,5 +1,12 @@
 package dev.muster.config;
 
+import dev.muster.config.history.Releases;
+import dev.muster.config.history.Retention;
+import dev.muster.config.item.Preconditions;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.DataKeys;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
@@ -52,7 +59,7 @@ public class Namespaces {
 
   private final Ledger ledger;
 
-  Namespaces(Ledger ledger) {
+  public Namespaces(Ledger ledger) {
     this.ledger = ledger;
   }
 
@@ -73,7 +80,7 @@ public class Namespaces {
   }
 
   /** Where an item of the namespace is; the item's name may have slashes. */
-  static Path item(String name, String item) {
+  public static Path item(String name, String item) {
     return CONFIG.resolve(name + '/' + item);
   }
 
@@ -283,7 +290,7 @@ public class Namespaces {
 
   /**
    * Deletes a namespace, with its schemas, histories and the keys of its secrets. Histories that
-   * are too many for one revision are removed by {@link HistoryReaper} afterwards; until they are
+   * are too many for one revision are removed by {@code HistoryReaper} afterwards; until they are
    * gone, nobody sees them, and no namespace of that name is created.
    *
    * @param force with all that is in it, in one revision, as far as {@link
@@ -413,11 +420,11 @@ public class Namespaces {
     return node == null ? 0 : node.subtreeNodes();
   }
 
-  static Writes.Decision unknown(String name) {
+  public static Writes.Decision unknown(String name) {
     return new Writes.Decision.Answer(none(name));
   }
 
-  static Outcome.Refused none(String name) {
+  public static Outcome.Refused none(String name) {
     return new Outcome.Refused(
         Outcome.Reason.UNKNOWN_NAMESPACE,
         "Namespace '" + name + "' does not exist. Create it first.");

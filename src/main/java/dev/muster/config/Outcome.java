@@ -51,11 +51,11 @@ public sealed interface Outcome {
    */
   record Refused(Reason reason, String detail, long actual, Map<String, Object> facts)
       implements Outcome {
-    Refused(Reason reason, String detail, long actual) {
+    public Refused(Reason reason, String detail, long actual) {
       this(reason, detail, actual, Map.of());
     }
 
-    Refused(Reason reason, String detail) {
+    public Refused(Reason reason, String detail) {
       this(reason, detail, -1);
     }
   }

@@ -1,5 +1,10 @@
 package dev.muster.config;
 
+import dev.muster.config.history.Releases;
+import dev.muster.config.item.Configs;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.schema.Schemas;
 import dev.muster.core.Guard;
 import dev.muster.core.Limits;
 import dev.muster.core.Node;
@@ -91,13 +96,13 @@ public record Quota(long itemsMax, long bytesMax) {
    * @param guards of what is published
    * @return why there is none
    */
-  static Outcome.@Nullable Refused demandRoom(
+  public static Outcome.@Nullable Refused demandRoom(
       State state, String namespace, boolean newItem, List<Guard> guards) {
     return demandRoom(state, namespace, newItem ? 1 : 0, guards);
   }
 
   /** As the method above, for several new items at once. */
-  static Outcome.@Nullable Refused demandRoom(
+  public static Outcome.@Nullable Refused demandRoom(
       State state, String namespace, int newItems, List<Guard> guards) {
     Node node = Namespaces.find(state, namespace);
     if (node == null) {

@@ -7,7 +7,7 @@ package dev.muster.config;
 public final class Segments {
   private Segments() {}
 
-  static String of(String name) {
+  public static String of(String name) {
     return name.replace("%", "%25").replace("/", "%2F");
   }
 

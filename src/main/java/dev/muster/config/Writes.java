@@ -1,5 +1,6 @@
 package dev.muster.config;
 
+import dev.muster.config.review.ChangeRule;
 import dev.muster.core.Command;
 import dev.muster.core.Refusal;
 import dev.muster.core.Reply;
@@ -14,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  * refused by looking at a state is refused only after looking at a fresh one: this node may be
  * behind.
  */
-final class Writes {
-  static final int ATTEMPTS_MAX = 8;
+public final class Writes {
+  public static final int ATTEMPTS_MAX = 8;
 
   private Writes() {}
 
   /** What to do, seen from one state. */
-  sealed interface Decision {
+  public sealed interface Decision {
     /** Nothing: this is the answer. */
     record Answer(Outcome outcome) implements Decision {}
 
@@ -35,13 +36,13 @@ final class Writes {
         Function<Reply, @Nullable Outcome> outcome,
         ChangeRule.Backing backing)
         implements Decision {
-      Submit(Command.Transact command, Function<Reply, @Nullable Outcome> outcome) {
+      public Submit(Command.Transact command, Function<Reply, @Nullable Outcome> outcome) {
         this(command, outcome, ChangeRule.Backing.NONE);
       }
     }
   }
 
-  static Decision refuse(Outcome.Reason reason, String detail) {
+  public static Decision refuse(Outcome.Reason reason, String detail) {
     return refuse(reason, detail, -1);
   }
 
@@ -50,7 +51,7 @@ final class Writes {
   }
 
   /** Refusals that another attempt would meet again; absent for those that are worth one. */
-  static Outcome.@Nullable Refused lasting(Reply.Refused refused) {
+  public static Outcome.@Nullable Refused lasting(Reply.Refused refused) {
     Refusal why = refused.why();
     if (why == Refusal.DATA_BUDGET) {
       return new Outcome.Refused(Outcome.Reason.DATA_BUDGET, refused.detail(), refused.actual());
@@ -62,13 +63,13 @@ final class Writes {
     return null;
   }
 
-  static CompletableFuture<Outcome> run(Ledger ledger, Function<State, Decision> decide) {
+  public static CompletableFuture<Outcome> run(Ledger ledger, Function<State, Decision> decide) {
     return run(
         ledger, ATTEMPTS_MAX, state -> CompletableFuture.completedFuture(decide.apply(state)));
   }
 
   /** As {@link #run(Ledger, Function)}, of decisions that may take their time. */
-  static CompletableFuture<Outcome> run(
+  public static CompletableFuture<Outcome> run(
       Ledger ledger, int attemptsMax, Function<State, CompletableFuture<Decision>> decide) {
     return new Run(ledger, attemptsMax, decide).attempt(ledger.local(), false, 1);
   }

@@ -1,8 +1,6 @@
 package dev.muster.discovery;
 
 import dev.muster.config.Namespaces;
-import dev.muster.coordination.SessionId;
-import dev.muster.coordination.Sessions;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
@@ -15,6 +13,8 @@ import dev.muster.core.State;
 import dev.muster.discovery.check.AddressPolicy;
 import dev.muster.duty.Heartbeats;
 import dev.muster.ledger.Ledger;
+import dev.muster.session.SessionId;
+import dev.muster.session.Sessions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +25,7 @@ import org.pcollections.PSortedMap;
 /**
  * Registers instances, renews their leases, deregisters them. Methods return at once, from any
  * thread; futures end as {@link Ledger}'s do, and with {@link DiscoveryException}, {@link
- * dev.muster.coordination.SessionException} or {@link dev.muster.ledger.RefusedException} where the
+ * dev.muster.session.SessionException} or {@link dev.muster.ledger.RefusedException} where the
  * answer is no.
  *
  * <p>Each write reads this node's state, decides, and submits a transaction that is guarded by what

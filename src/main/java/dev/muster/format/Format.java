@@ -71,12 +71,12 @@ public enum Format {
     return this != TEXT && this != BINARY;
   }
 
-  /** Whether {@link SingleProperty} can change one property in place. */
+  /** Whether {@code SingleProperty} can change one property in place. */
   public boolean isEditable() {
     return this == PROPERTIES || this == YAML || this == JSON;
   }
 
-  /** Whether {@link MergePatch} applies. */
+  /** Whether {@code MergePatch} applies. */
   public boolean isPatchable() {
     return this == YAML || this == JSON;
   }

@@ -9,7 +9,7 @@ public final class FormatException extends RuntimeException {
 
   private final transient List<Problem> problems;
 
-  FormatException(List<Problem> problems) {
+  public FormatException(List<Problem> problems) {
     super(problems.stream().map(Problem::toString).collect(Collectors.joining("\n")));
     this.problems = List.copyOf(problems);
   }
@@ -19,7 +19,7 @@ public final class FormatException extends RuntimeException {
   }
 
   /** A problem of no place. */
-  FormatException(String message) {
+  public FormatException(String message) {
     this(new Problem(0, 0, message));
   }
 

@@ -9,7 +9,7 @@ package dev.muster.format;
  * @param message one sentence
  */
 public record Problem(int line, int column, String message) {
-  static Problem at(Span place, String message) {
+  public static Problem at(Span place, String message) {
     return new Problem(place.line(), place.column(), message);
   }
 

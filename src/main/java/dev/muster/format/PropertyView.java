@@ -4,6 +4,7 @@ import dev.muster.format.Property.Kind;
 import dev.muster.format.Value.Mapping;
 import dev.muster.format.Value.Scalar;
 import dev.muster.format.Value.Sequence;
+import dev.muster.format.parse.Document;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;

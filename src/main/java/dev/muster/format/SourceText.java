@@ -7,7 +7,7 @@ import java.util.Arrays;
  * A text whose lines are known, so that every offset has a line and a column. For one thread: it
  * remembers where it was asked last.
  */
-final class SourceText {
+public final class SourceText {
   private final String text;
   private final int[] lineStarts;
 
@@ -18,14 +18,14 @@ final class SourceText {
   private int lastOffset;
   private int lastColumn = 1;
 
-  SourceText(String text) {
+  public SourceText(String text) {
     this.text = text;
     this.lineStarts = lineStarts(text);
     this.simple = text.codePointCount(0, text.length()) == text.length();
   }
 
   /** Decodes UTF-8 strictly and skips a leading byte order mark. */
-  static SourceText decode(byte[] bytes) {
+  public static SourceText decode(byte[] bytes) {
     if (bytes.length > FormatLimits.CONTENT_BYTES_MAX) {
       throw tooLong(bytes.length);
     }
@@ -39,7 +39,7 @@ final class SourceText {
     return source;
   }
 
-  static FormatException tooLong(int bytes) {
+  public static FormatException tooLong(int bytes) {
     return new FormatException(
         "The content has "
             + bytes
@@ -65,19 +65,19 @@ final class SourceText {
     return Arrays.copyOf(starts, count);
   }
 
-  String text() {
+  public String text() {
     return text;
   }
 
-  boolean isBlank() {
+  public boolean isBlank() {
     return text.chars().allMatch(c -> c == ' ' || c == '\t' || c == '\n' || c == '\r');
   }
 
-  int nextLineStart(int offset) {
+  public int nextLineStart(int offset) {
     return lineStart(lineOf(offset) + 1);
   }
 
-  int lineOf(int offset) {
+  public int lineOf(int offset) {
     int found = Arrays.binarySearch(lineStarts, offset);
     return found >= 0 ? found + 1 : -found - 1;
   }
@@ -95,12 +95,12 @@ final class SourceText {
   }
 
   /** Where a line begins; for a line after the last, the text's end. */
-  int lineStart(int line) {
+  public int lineStart(int line) {
     return line > lineStarts.length ? text.length() : lineStarts[line - 1];
   }
 
   /** Before the line's terminator. */
-  int lineEnd(int offset) {
+  public int lineEnd(int offset) {
     int end = offset;
     while (end < text.length() && text.charAt(end) != '\n' && text.charAt(end) != '\r') {
       end++;
@@ -109,7 +109,7 @@ final class SourceText {
   }
 
   /** What ends this text's lines; a line feed if there is but one line. */
-  String lineTerminator() {
+  public String lineTerminator() {
     int first = lineEnd(0);
     if (text.startsWith("\r\n", first)) {
       return "\r\n";
@@ -117,11 +117,11 @@ final class SourceText {
     return text.startsWith("\r", first) ? "\r" : "\n";
   }
 
-  Span span(int start, int end) {
+  public Span span(int start, int end) {
     return new Span(start, end, lineOf(start), columnOf(start));
   }
 
-  Problem problem(int offset, String message) {
+  public Problem problem(int offset, String message) {
     int place = Math.max(0, Math.min(offset, text.length()));
     return new Problem(lineOf(place), columnOf(place), message);
   }

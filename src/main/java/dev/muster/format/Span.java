@@ -9,15 +9,15 @@ package dev.muster.format;
  * @param column in Unicode characters, from 1; 0 if the parser tells lines only
  */
 public record Span(int start, int end, int line, int column) {
-  static Span ofLine(int line, int column) {
+  public static Span ofLine(int line, int column) {
     return new Span(-1, -1, line, column);
   }
 
-  boolean within(Span other) {
+  public boolean within(Span other) {
     return start >= other.start && end <= other.end;
   }
 
-  Span to(int newEnd) {
+  public Span to(int newEnd) {
     return new Span(start, newEnd, line, column);
   }
 }

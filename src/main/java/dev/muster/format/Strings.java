@@ -1,9 +1,9 @@
 package dev.muster.format;
 
 /** What the readers say alike. */
-final class Strings {
+public final class Strings {
   /** An escape can write half a character, which UTF-8 cannot. */
-  static void requireWhole(String text, Span place) {
+  public static void requireWhole(String text, Span place) {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       if (Character.isHighSurrogate(c)
@@ -18,7 +18,7 @@ final class Strings {
     }
   }
 
-  static FormatException duplicate(String name, Span place, Span first) {
+  public static FormatException duplicate(String name, Span place, Span first) {
     return new FormatException(
         Problem.at(
             place,
@@ -26,7 +26,7 @@ final class Strings {
   }
 
   /** For messages. */
-  static String shorten(String text) {
+  public static String shorten(String text) {
     return text.length() <= 80 ? text : text.substring(0, 77) + "...";
   }
 

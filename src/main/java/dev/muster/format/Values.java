@@ -45,7 +45,7 @@ public final class Values {
   }
 
   /** The target after a merge patch: RFC 7396, section 2. */
-  static Value merge(@Nullable Value target, Value patch) {
+  public static Value merge(@Nullable Value target, Value patch) {
     if (!(patch instanceof Mapping changes)) {
       return patch;
     }
@@ -68,16 +68,16 @@ public final class Values {
     return mapping(members);
   }
 
-  static boolean isNull(Value value) {
+  public static boolean isNull(Value value) {
     return value instanceof Scalar scalar && scalar.type() == ScalarType.NULL;
   }
 
-  static Scalar scalar(ScalarType type, String text) {
+  public static Scalar scalar(ScalarType type, String text) {
     return new Scalar(type, text, NOWHERE);
   }
 
   /** A number, a boolean or null if the text is such a literal of JSON, else a string. */
-  static Scalar literal(String text) {
+  public static Scalar literal(String text) {
     if (text.equals("true") || text.equals("false")) {
       return scalar(ScalarType.BOOLEAN, text);
     }
@@ -94,30 +94,30 @@ public final class Values {
         : scalar(whole ? ScalarType.STRING : ScalarType.DECIMAL, text);
   }
 
-  static Sequence sequence(List<Value> items) {
+  public static Sequence sequence(List<Value> items) {
     return new Sequence(items, false, NOWHERE);
   }
 
-  static Mapping mapping(Map<String, Member> members) {
+  public static Mapping mapping(Map<String, Member> members) {
     return new Mapping(members, false, NOWHERE);
   }
 
   /** A mapping with one member set, at the end if it is new. */
-  static Mapping with(Mapping mapping, String name, Value value) {
+  public static Mapping with(Mapping mapping, String name, Value value) {
     Map<String, Member> members = new LinkedHashMap<>(mapping.members());
     members.put(name, new Member(NOWHERE, value));
     return mapping(members);
   }
 
   /** A mapping without one of its members. */
-  static Mapping without(Mapping mapping, String name) {
+  public static Mapping without(Mapping mapping, String name) {
     Map<String, Member> members = new LinkedHashMap<>(mapping.members());
     members.remove(name);
     return mapping(members);
   }
 
   /** A sequence with one element set, or appended if the index is its size. */
-  static Sequence with(Sequence sequence, int index, Value value) {
+  public static Sequence with(Sequence sequence, int index, Value value) {
     List<Value> items = new ArrayList<>(sequence.items());
     if (index == items.size()) {
       items.add(value);

@@ -62,7 +62,7 @@ final class Book {
 
   /** A subscriber asks. */
   synchronized Entry enter(
-      Identity identity, Kind kind, String query, long known, long now, boolean room) {
+      ClientIdentity identity, Kind kind, String query, long known, long now, boolean room) {
     if (closed) {
       return new Entry(Entered.CLOSED, null, null);
     }
@@ -83,7 +83,7 @@ final class Book {
     return new Entry(isNew ? Entered.NEW : Entered.KNOWN, slot, null);
   }
 
-  private @Nullable Slot find(Identity identity, Kind kind, String query, long known) {
+  private @Nullable Slot find(ClientIdentity identity, Kind kind, String query, long known) {
     String client = identity.client();
     if (client != null) {
       return named(new Standing.Key(client, kind, query));
@@ -109,7 +109,7 @@ final class Book {
     return named.getOrDefault(key.client(), Map.of()).get(key);
   }
 
-  private static Alike alike(Identity identity, Kind kind, String query) {
+  private static Alike alike(ClientIdentity identity, Kind kind, String query) {
     return new Alike(identity.address(), identity.agent(), kind, query);
   }
 

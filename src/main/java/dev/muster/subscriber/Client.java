@@ -25,7 +25,7 @@ public record Client(
   }
 
   /** Who it is, and where it was heard of last. */
-  public record Latest(Identity identity, Kind kind, String node, long heardMillisAgo) {}
+  public record Latest(ClientIdentity identity, Kind kind, String node, long heardMillisAgo) {}
 
   /** What is followed. */
   public enum Sort {
@@ -69,7 +69,7 @@ public record Client(
       return (!behind || client.behind > 0) && (search == null || isFor(client.identity(), search));
     }
 
-    private static boolean isFor(Identity identity, String search) {
+    private static boolean isFor(ClientIdentity identity, String search) {
       String part = search.toLowerCase(Locale.ROOT);
       String client = identity.client();
       return (client != null && client.toLowerCase(Locale.ROOT).contains(part))
@@ -84,12 +84,12 @@ public record Client(
           .thenComparing(each -> each.identity().address())
           .thenComparing(each -> each.identity().agent());
 
-  public Identity identity() {
+  public ClientIdentity identity() {
     return standing.identity;
   }
 
   /** What it is told from others by, on all nodes. */
-  static Identity key(Identity identity) {
-    return identity.client() == null ? identity : new Identity(identity.client(), "", "");
+  static ClientIdentity key(ClientIdentity identity) {
+    return identity.client() == null ? identity : new ClientIdentity(identity.client(), "", "");
   }
 }

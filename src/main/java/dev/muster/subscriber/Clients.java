@@ -37,7 +37,7 @@ public record Clients(List<Client> some, int total, int notKept, SortedSet<Strin
       Client.Wish wish,
       SortedSet<String> nobody) {
     Revisions revisions = new Revisions(present);
-    Map<Identity, Group> groups = new HashMap<>();
+    Map<ClientIdentity, Group> groups = new HashMap<>();
     for (Listener each : listeners.all()) {
       groups.computeIfAbsent(Client.key(each.identity), key -> new Group()).add(each, revisions);
     }
@@ -72,7 +72,7 @@ public record Clients(List<Client> some, int total, int notKept, SortedSet<Strin
 
   /** Those of all nodes. */
   static Clients merged(Collection<Clients> parts, int limit, SortedSet<String> silent) {
-    Map<Identity, Client> byKey = new HashMap<>();
+    Map<ClientIdentity, Client> byKey = new HashMap<>();
     int total = 0;
     int notKept = 0;
     int seen = 0;
@@ -143,7 +143,8 @@ public record Clients(List<Client> some, int total, int notKept, SortedSet<Strin
   private static final class Group {
     private final List<Listener> listeners = new ArrayList<>(1);
     private final List<Piece> services = new ArrayList<>(0);
-    private Latest latest = new Latest(new Identity(null, "", ""), Kind.POLL, "", Long.MAX_VALUE);
+    private Latest latest =
+        new Latest(new ClientIdentity(null, "", ""), Kind.POLL, "", Long.MAX_VALUE);
     private boolean connected;
     private int follows;
     private int behind;

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * and what its client has stays as it came: the next request says it anew.
  */
 final class Listener {
-  final Identity identity;
+  final ClientIdentity identity;
   final Kind kind;
   final String query;
   final Followed followed;
@@ -20,7 +20,7 @@ final class Listener {
    * @param before the client's last request of the kind, which this one takes the place of
    */
   Listener(
-      Identity identity,
+      ClientIdentity identity,
       Kind kind,
       String query,
       Followed followed,

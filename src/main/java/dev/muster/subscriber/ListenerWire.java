@@ -138,14 +138,14 @@ final class ListenerWire {
 
   // ---- who somebody is
 
-  private static void write(DataOutputStream out, Identity identity) throws IOException {
+  private static void write(DataOutputStream out, ClientIdentity identity) throws IOException {
     maybe(out, identity.client());
     out.writeUTF(identity.address());
     out.writeUTF(identity.agent());
   }
 
-  private static Identity identity(DataInputStream in) throws IOException {
-    return new Identity(maybe(in), in.readUTF(), in.readUTF());
+  private static ClientIdentity identity(DataInputStream in) throws IOException {
+    return new ClientIdentity(maybe(in), in.readUTF(), in.readUTF());
   }
 
   // ---- answers; none tells of silent nodes

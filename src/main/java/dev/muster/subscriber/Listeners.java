@@ -61,8 +61,8 @@ public final class Listeners {
    *
    * @param query which view of it
    */
-  public Seat follow(Identity identity, Kind kind, String query, Followed followed) {
-    String view = Identity.shortened(query);
+  public Subscription follow(ClientIdentity identity, Kind kind, String query, Followed followed) {
+    String view = ClientIdentity.shortened(query);
     Place place = place(identity, view, followed);
     long now = clockMillis.getAsLong();
     Listener before = kind == Kind.POLL ? takeAway(place) : null;
@@ -84,7 +84,7 @@ public final class Listeners {
     return new ListenerSeat(place, listener);
   }
 
-  private static Place place(Identity identity, String view, Followed followed) {
+  private static Place place(ClientIdentity identity, String view, Followed followed) {
     String client = identity.client();
     boolean isMany = !(followed instanceof Followed.One);
     long what = isMany && client != null ? Long.MIN_VALUE : followed.hashOfItems();
@@ -109,7 +109,7 @@ public final class Listeners {
     return taken.get(0);
   }
 
-  private final class ListenerSeat implements Seat {
+  private final class ListenerSeat implements Subscription {
     private final Place place;
     private final Listener listener;
     private final AtomicBoolean left = new AtomicBoolean();

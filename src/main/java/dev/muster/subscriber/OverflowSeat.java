@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /** A request of somebody whom there was no room for: that is all that is known of it. */
-final class OverflowSeat implements Seat {
+final class OverflowSeat implements Subscription {
   private final Overflow counted;
   private final LongSupplier clockMillis;
   private final AtomicBoolean left = new AtomicBoolean();

@@ -4,7 +4,7 @@ package dev.muster.subscriber;
 final class Slot {
   static final long NONE = -1;
 
-  final Identity identity;
+  final ClientIdentity identity;
   final Kind kind;
   final String query;
   private long confirmed = NONE;
@@ -13,7 +13,7 @@ final class Slot {
   private int inHand;
   private long heardAt;
 
-  Slot(Identity identity, Kind kind, String query) {
+  Slot(ClientIdentity identity, Kind kind, String query) {
     this.identity = identity;
     this.kind = kind;
     this.query = query;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param node where
  */
 public record Standing(
-    Identity identity,
+    ClientIdentity identity,
     Kind kind,
     String query,
     long confirmed,

@@ -107,7 +107,7 @@ final class SubscriberWire {
   }
 
   private static void write(DataOutputStream out, Standing standing) throws IOException {
-    Identity identity = standing.identity();
+    ClientIdentity identity = standing.identity();
     String client = identity.client();
     out.writeUTF(client == null ? "" : client);
     out.writeUTF(identity.address());
@@ -144,7 +144,7 @@ final class SubscriberWire {
   private static Standing standing(DataInputStream in, String node) throws IOException {
     String client = in.readUTF();
     return new Standing(
-        new Identity(client.isEmpty() ? null : client, in.readUTF(), in.readUTF()),
+        new ClientIdentity(client.isEmpty() ? null : client, in.readUTF(), in.readUTF()),
         Kind.of(in.readByte()),
         in.readUTF(),
         in.readLong(),

@@ -119,8 +119,9 @@ public final class Subscribers implements AutoCloseable {
    * @param query which view of it
    * @param known the revision that it says that it has; absent if it says nothing
    */
-  public Seat follow(Path path, Identity identity, Kind kind, String query, @Nullable Long known) {
-    String view = Identity.shortened(query);
+  public Subscription follow(
+      Path path, ClientIdentity identity, Kind kind, String query, @Nullable Long known) {
+    String view = ClientIdentity.shortened(query);
     long revision = known == null ? Slot.NONE : known;
     while (true) {
       Book book = books.computeIfAbsent(path, absent -> new Book(overflow));
@@ -142,7 +143,7 @@ public final class Subscribers implements AutoCloseable {
     }
   }
 
-  private final class SlotSeat implements Seat {
+  private final class SlotSeat implements Subscription {
     private final Book book;
     private final Slot slot;
     private final AtomicBoolean left = new AtomicBoolean();

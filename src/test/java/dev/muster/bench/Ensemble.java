@@ -1,7 +1,7 @@
 package dev.muster.bench;
 
 import dev.muster.cluster.Ports;
-import dev.muster.door.zookeeper.RealZooKeeper;
+import dev.muster.protocol.zookeeper.RealZooKeeper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package dev.muster.config;
 import static dev.muster.LimitsPage.row;
 
 import dev.muster.LimitsPage;
+import dev.muster.config.item.Publication;
 import dev.muster.format.FormatLimits;
 import java.util.List;
 import org.junit.jupiter.api.Test;

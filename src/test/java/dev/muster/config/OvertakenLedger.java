@@ -6,13 +6,13 @@ import java.lang.reflect.Proxy;
 import java.util.Deque;
 
 /** What is decided through it is written after what somebody else does in between. */
-final class OvertakenLedger {
+public final class OvertakenLedger {
   private OvertakenLedger() {}
 
   /**
    * @param inBetween one is taken, and done, before each command
    */
-  static Ledger over(Ledger ledger, Deque<Runnable> inBetween) {
+  public static Ledger over(Ledger ledger, Deque<Runnable> inBetween) {
     return (Ledger)
         Proxy.newProxyInstance(
             Ledger.class.getClassLoader(),

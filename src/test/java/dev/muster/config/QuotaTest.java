@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.config.history.Retention;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Publication;
 import dev.muster.core.Bytes;
 import dev.muster.ledger.LocalLedger;
 import java.util.ArrayList;

@@ -1,12 +1,23 @@
 package dev.muster.config;
 
-import static dev.muster.format.Documents.NO_LINE;
+import static dev.muster.format.parse.Documents.NO_LINE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.config.history.Releases;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.MetadataChange;
+import dev.muster.config.item.Publication;
+import dev.muster.config.rollout.Audience;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.RolloutSteps;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.schema.Schemas;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;

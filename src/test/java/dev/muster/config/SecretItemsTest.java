@@ -1,6 +1,6 @@
 package dev.muster.config;
 
-import static dev.muster.format.Documents.NO_LINE;
+import static dev.muster.format.parse.Documents.NO_LINE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -9,7 +9,19 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.Audience.Asker;
+import dev.muster.config.history.Releases;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.MetadataChange;
+import dev.muster.config.item.Publication;
+import dev.muster.config.review.ChangeRequests;
+import dev.muster.config.rollout.Audience;
+import dev.muster.config.rollout.Audience.Recipient;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.RolloutSteps;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.DataKeys;
 import dev.muster.config.secret.Keys;
 import dev.muster.config.secret.MasterKeys;
@@ -163,7 +175,7 @@ class SecretItemsTest {
     RolloutPlan plan = RolloutPlan.of(some, RolloutSteps.NONE, 0);
     rollouts.put("n", "db.yaml", next, plan, 0, Publication.ANONYMOUS, ANY).join();
     Node item = Configs.find(ledger.local(), "n", "db.yaml");
-    Asker asker = new Asker("c1", "", Map.of());
+    Recipient asker = new Recipient("c1", "", Map.of());
     Node shown = Rollouts.shown(ledger.local(), "n", "db.yaml", item, asker);
     assertEquals("password: " + PASSWORD, told("db.yaml", Content.of(shown)));
     rollouts.promote("n", "db.yaml", Publication.ANONYMOUS, ANY).join();

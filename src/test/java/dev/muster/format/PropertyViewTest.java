@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.format.parse.Document;
+import dev.muster.format.parse.Syntax;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;

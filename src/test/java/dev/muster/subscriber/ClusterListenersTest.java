@@ -62,12 +62,12 @@ class ClusterListenersTest {
       all.listen();
     }
 
-    Seat polls(String client, Followed followed) {
+    Subscription polls(String client, Followed followed) {
       return own.follow(named(client), Kind.POLL, "", followed);
     }
 
     void polled(String client, Followed followed, long told) {
-      Seat seat = polls(client, followed);
+      Subscription seat = polls(client, followed);
       seat.told(told);
       seat.leave();
     }
@@ -141,8 +141,8 @@ class ClusterListenersTest {
     ledger.close();
   }
 
-  private static Identity named(String client) {
-    return new Identity(client, "10.0.0.1", "test");
+  private static ClientIdentity named(String client) {
+    return new ClientIdentity(client, "10.0.0.1", "test");
   }
 
   /** An item is what has data; others are folders. */
@@ -242,7 +242,7 @@ class ClusterListenersTest {
 
   @Test
   void aStreamHasWhatItWasSent() throws Exception {
-    Seat seat = second.own.follow(named("s"), Kind.STREAM, "", item("a", Followed.UNSAID));
+    Subscription seat = second.own.follow(named("s"), Kind.STREAM, "", item("a", Followed.UNSAID));
     seat.told(put("a"));
     assertEquals(0, of("a").behind());
     long current = put("a");
@@ -283,7 +283,7 @@ class ClusterListenersTest {
     first.polled("a", Many.of(Map.of("a", 0L, "b", 0L)), 1);
     first.polled("a", Many.of(Map.of("a", 0L, "b", 0L, "c", 0L)), 1);
     assertEquals(1, first.own.size(), "it follows one more now");
-    Identity nobody = new Identity(null, "10.0.0.9", "curl");
+    ClientIdentity nobody = new ClientIdentity(null, "10.0.0.9", "curl");
     for (int i = 0; i < 3; i++) {
       first.own.follow(nobody, Kind.POLL, "", Many.of(Map.of("a", 0L)));
     }
@@ -292,7 +292,7 @@ class ClusterListenersTest {
 
   @Test
   void whoeverThereIsNoRoomForIsCounted() throws Exception {
-    List<Seat> seats = new ArrayList<>();
+    List<Subscription> seats = new ArrayList<>();
     for (int i = 0; i < SubscriberLimits.LISTENERS_MAX + 2; i++) {
       seats.add(first.polls("c" + i, item("a", 0)));
     }
@@ -302,7 +302,7 @@ class ClusterListenersTest {
     assertEquals(SubscriberLimits.LISTENERS_MAX, found.total());
     assertEquals(100, found.some().size());
     assertEquals(2, found.notKept());
-    seats.forEach(Seat::leave);
+    seats.forEach(Subscription::leave);
     assertEquals(0, first.own.size());
     clock.addAndGet(SubscriberLimits.REMEMBERED_MILLIS);
     assertEquals(0, of("a").notKept());
@@ -441,7 +441,7 @@ class ClusterListenersTest {
   @Test
   void clientsAreFoundByAPartOfNameAddressAndAgent() throws Exception {
     first.polls("Cart-1", item("a", 0));
-    second.own.follow(new Identity(null, "10.7.7.7", "Curl/8"), Kind.POLL, "", item("a", 0));
+    second.own.follow(new ClientIdentity(null, "10.7.7.7", "Curl/8"), Kind.POLL, "", item("a", 0));
     assertEquals(List.of("Cart-1"), names(clients("cart", false)));
     assertEquals(List.of("null"), names(clients("7.7", false)));
     assertEquals(List.of("null"), names(clients("cURL", false)));
@@ -457,7 +457,7 @@ class ClusterListenersTest {
             new Piece(Client.Sort.ITEM, FOLDER + "x".repeat(1_000), 1, 2, true));
     List<Client> some = new ArrayList<>();
     for (int i = 0; i < SubscriberLimits.LISTED_MAX; i++) {
-      Identity identity = new Identity("c" + i, "10.0.0.1", "\u00E4".repeat(128));
+      ClientIdentity identity = new ClientIdentity("c" + i, "10.0.0.1", "\u00E4".repeat(128));
       some.add(new Client(new Client.Latest(identity, Kind.POLL, "n", 0), true, 20, 20, 2, pieces));
     }
     byte[] bytes = ListenerWire.encode(new Clients(some, 5_000, 0, new TreeSet<>()));

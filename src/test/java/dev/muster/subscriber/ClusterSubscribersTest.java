@@ -80,21 +80,21 @@ class ClusterSubscribersTest {
     return ((Reply.Done) reply).revision();
   }
 
-  private static Identity named(String client) {
-    return new Identity(client, "10.0.0.1", "test");
+  private static ClientIdentity named(String client) {
+    return new ClientIdentity(client, "10.0.0.1", "test");
   }
 
-  private static Identity nobody() {
-    return new Identity(null, "10.0.0.9", "curl");
+  private static ClientIdentity nobody() {
+    return new ClientIdentity(null, "10.0.0.9", "curl");
   }
 
-  private Seat poll(Subscribers node, Identity identity, @Nullable Long known) {
+  private Subscription poll(Subscribers node, ClientIdentity identity, @Nullable Long known) {
     return node.follow(SERVICE, identity, Kind.POLL, "", known);
   }
 
   /** A poll from its beginning to its end. */
-  private void poll(Subscribers node, Identity identity, @Nullable Long known, long told) {
-    Seat seat = poll(node, identity, known);
+  private void poll(Subscribers node, ClientIdentity identity, @Nullable Long known, long told) {
+    Subscription seat = poll(node, identity, known);
     seat.told(told);
     seat.leave();
   }
@@ -116,12 +116,12 @@ class ClusterSubscribersTest {
 
   @Test
   void itIsProvenOnceAllHaveConfirmedOnAllNodes() throws Exception {
-    Seat a = poll(first, named("a"), since);
-    Seat b = poll(second, named("b"), since);
+    Subscription a = poll(first, named("a"), since);
+    Subscription b = poll(second, named("b"), since);
     long drained = change();
     assertEquals(List.of("a", "b"), names(now(drained)));
     CompletableFuture<Result> proof = prove(drained, LONG);
-    for (Seat each : List.of(a, b)) {
+    for (Subscription each : List.of(a, b)) {
       each.told(drained);
       each.leave();
     }
@@ -135,7 +135,7 @@ class ClusterSubscribersTest {
   @Test
   void whoHangsIsNamedAndWhoIsGoneIsForgotten() throws Exception {
     poll(first, named("a"), since);
-    Seat hangs = poll(second, named("hangs"), since);
+    Subscription hangs = poll(second, named("hangs"), since);
     long drained = change();
     poll(first, named("a"), drained);
     Result result;
@@ -198,7 +198,7 @@ class ClusterSubscribersTest {
     long drained = change();
     poll(first, named("new"), null, drained);
     assertTrue(now(drained).isProven());
-    Seat reading = poll(first, named("reading"), null);
+    Subscription reading = poll(first, named("reading"), null);
     assertEquals(List.of("reading"), names(now(drained)), "its answer may be made of an old state");
     reading.leave();
     assertTrue(now(drained).isProven(), "it was told of nothing");
@@ -230,9 +230,10 @@ class ClusterSubscribersTest {
   @Test
   void longAgentsThatBeginAlikeAreNotOne() throws Exception {
     String begin = "x".repeat(SubscriberLimits.TEXT_LENGTH_MAX);
-    Identity one = new Identity(null, "10.0.0.9", begin + "1");
-    Identity other = new Identity(null, "10.0.0.9", begin + "2");
-    assertEquals(one, new Identity(null, one.address(), one.agent()), "as another node reads it");
+    ClientIdentity one = new ClientIdentity(null, "10.0.0.9", begin + "1");
+    ClientIdentity other = new ClientIdentity(null, "10.0.0.9", begin + "2");
+    assertEquals(
+        one, new ClientIdentity(null, one.address(), one.agent()), "as another node reads it");
     poll(first, one, since, since);
     long drained = change();
     poll(first, other, drained, drained);
@@ -242,13 +243,13 @@ class ClusterSubscribersTest {
 
   @Test
   void clientsWithoutANameAreCounted() throws Exception {
-    List<Seat> three = new ArrayList<>();
+    List<Subscription> three = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
       three.add(poll(first, nobody(), since));
     }
     assertEquals(3, first.size());
     long drained = change();
-    for (Seat each : three) {
+    for (Subscription each : three) {
       each.told(drained);
       each.leave();
     }
@@ -297,9 +298,9 @@ class ClusterSubscribersTest {
 
   @Test
   void aStreamConfirmsOnItsOwnAccount() throws Exception {
-    Seat stream = second.follow(SERVICE, named("s"), Kind.STREAM, "", null);
+    Subscription stream = second.follow(SERVICE, named("s"), Kind.STREAM, "", null);
     stream.told(since);
-    Seat anonymous = second.follow(SERVICE, nobody(), Kind.STREAM, "", null);
+    Subscription anonymous = second.follow(SERVICE, nobody(), Kind.STREAM, "", null);
     anonymous.told(since);
     long drained = change();
     stream.told(drained);
@@ -372,7 +373,7 @@ class ClusterSubscribersTest {
 
   @Test
   void whoeverThereIsNoRoomForMakesAProofImpossible() throws Exception {
-    List<Seat> seats = new ArrayList<>();
+    List<Subscription> seats = new ArrayList<>();
     for (int i = 0; i <= SubscriberLimits.PER_PATH_MAX; i++) {
       seats.add(poll(first, named("c" + i), since + 1));
     }

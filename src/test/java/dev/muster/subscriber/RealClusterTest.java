@@ -58,8 +58,9 @@ class RealClusterTest {
       return System.nanoTime() / 1_000_000;
     }
 
-    Seat polls(String client, long known) {
-      return own.follow(SERVICE, new Identity(client, "10.0.0.1", "test"), Kind.POLL, "", known);
+    Subscription polls(String client, long known) {
+      return own.follow(
+          SERVICE, new ClientIdentity(client, "10.0.0.1", "test"), Kind.POLL, "", known);
     }
 
     CompletableFuture<Result> prove(long since, long revision, long waitMillis) {
@@ -104,7 +105,7 @@ class RealClusterTest {
           }
         });
     long since = write(asked);
-    List<Seat> seats = new ArrayList<>();
+    List<Subscription> seats = new ArrayList<>();
     for (String name : NAMES) {
       seats.add(members.get(name).polls("at-" + name, since));
     }
@@ -115,7 +116,7 @@ class RealClusterTest {
     assertEquals(
         Set.copyOf(NAMES), Set.copyOf(open.unconfirmed().stream().map(Standing::node).toList()));
     assertFalse(proof.isDone());
-    seats.forEach(Seat::leave);
+    seats.forEach(Subscription::leave);
     for (String name : NAMES) {
       members.get(name).polls("at-" + name, revision);
     }

@@ -1,7 +1,7 @@
 package dev.muster.config.effective;
 
-import dev.muster.config.ConfigPages;
-import dev.muster.config.Content;
+import dev.muster.config.item.ConfigPages;
+import dev.muster.config.item.Content;
 import dev.muster.core.Node;
 import dev.muster.core.State;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.muster.config.effective;
 
-import dev.muster.config.Content;
+import dev.muster.config.item.Content;
 import dev.muster.config.secret.Secrets;
 import dev.muster.core.State;
 import jakarta.inject.Singleton;

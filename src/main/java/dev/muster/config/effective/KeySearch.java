@@ -1,9 +1,9 @@
 package dev.muster.config.effective;
 
-import dev.muster.config.ConfigPages;
-import dev.muster.config.Content;
 import dev.muster.config.Namespaces;
 import dev.muster.config.effective.Effective.Setting;
+import dev.muster.config.item.ConfigPages;
+import dev.muster.config.item.Content;
 import dev.muster.core.Node;
 import dev.muster.core.State;
 import dev.muster.format.Property;

@@ -2,14 +2,14 @@ package dev.muster.config.effective;
 
 import static dev.muster.config.effective.EffectiveException.checkLimit;
 
-import dev.muster.config.Configs;
-import dev.muster.config.Content;
 import dev.muster.config.Namespaces;
-import dev.muster.config.Rollout;
-import dev.muster.config.Rollouts;
 import dev.muster.config.effective.EffectiveException.Place;
 import dev.muster.config.effective.EffectiveException.Reason;
 import dev.muster.config.effective.Layers.Ignored;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.Rollouts;
 import dev.muster.core.Node;
 import dev.muster.core.State;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.muster.config.effective;
 
-import dev.muster.config.Content;
-import dev.muster.format.Document;
+import dev.muster.config.item.Content;
 import dev.muster.format.FormatException;
 import dev.muster.format.Problem;
 import dev.muster.format.Property;
 import dev.muster.format.PropertyView;
 import dev.muster.format.Value;
+import dev.muster.format.parse.Document;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

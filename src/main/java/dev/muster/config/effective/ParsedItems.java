@@ -1,10 +1,10 @@
 package dev.muster.config.effective;
 
-import dev.muster.config.Content;
+import dev.muster.config.item.Content;
 import dev.muster.core.Bytes;
 import dev.muster.core.Node;
-import dev.muster.format.Document;
 import dev.muster.format.Format;
+import dev.muster.format.parse.Document;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;

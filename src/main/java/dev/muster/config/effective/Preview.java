@@ -1,9 +1,9 @@
 package dev.muster.config.effective;
 
-import dev.muster.config.Configs;
-import dev.muster.config.Content;
-import dev.muster.config.ItemMetadata;
 import dev.muster.config.Namespaces;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;

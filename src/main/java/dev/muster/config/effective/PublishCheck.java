@@ -1,11 +1,11 @@
 package dev.muster.config.effective;
 
-import dev.muster.config.Configs;
-import dev.muster.config.Content;
-import dev.muster.config.Rollout;
-import dev.muster.config.RolloutPlan;
-import dev.muster.config.Rollouts;
 import dev.muster.config.effective.Applications.Application;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.secret.SecretException;
 import dev.muster.core.Node;
 import dev.muster.core.State;

@@ -1,6 +1,6 @@
 package dev.muster.config.effective;
 
-import dev.muster.config.ItemMetadata;
+import dev.muster.config.item.ItemMetadata;
 import dev.muster.core.Node;
 import java.util.Map;
 import java.util.SortedMap;

@@ -1,6 +1,6 @@
 package dev.muster.config.effective;
 
-import dev.muster.config.Rollout;
+import dev.muster.config.rollout.Rollout;
 
 /** The caller that a configuration is computed for: its permissions and its canaries. */
 @FunctionalInterface

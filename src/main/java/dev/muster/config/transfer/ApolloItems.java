@@ -1,6 +1,6 @@
 package dev.muster.config.transfer;
 
-import dev.muster.format.PropertyText;
+import dev.muster.format.edit.PropertyText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

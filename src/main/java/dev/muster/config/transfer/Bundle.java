@@ -1,8 +1,8 @@
 package dev.muster.config.transfer;
 
-import dev.muster.config.ConfigPages;
-import dev.muster.config.Content;
-import dev.muster.config.ItemMetadata;
+import dev.muster.config.item.ConfigPages;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
 import dev.muster.core.Bytes;
 import dev.muster.core.State;
 import java.nio.charset.Charset;

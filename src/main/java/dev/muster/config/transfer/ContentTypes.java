@@ -1,6 +1,6 @@
 package dev.muster.config.transfer;
 
-import dev.muster.config.Content;
+import dev.muster.config.item.Content;
 import dev.muster.format.Format;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

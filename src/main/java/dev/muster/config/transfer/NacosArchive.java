@@ -1,7 +1,7 @@
 package dev.muster.config.transfer;
 
-import dev.muster.config.Content;
-import dev.muster.config.ItemMetadata;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
 import dev.muster.core.Bytes;
 import dev.muster.format.Format;
 import java.util.Collections;

@@ -1,9 +1,9 @@
 package dev.muster.config.transfer;
 
-import dev.muster.config.ConfigPages;
-import dev.muster.config.Configs;
-import dev.muster.config.Content;
-import dev.muster.config.ItemMetadata;
+import dev.muster.config.item.ConfigPages;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
 import dev.muster.core.Node;
 import dev.muster.core.State;
 import java.util.ArrayList;

@@ -4,7 +4,6 @@ import dev.muster.coordination.CoordinationException;
 import dev.muster.coordination.CoordinationException.Reason;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.Place;
-import dev.muster.coordination.SessionId;
 import dev.muster.coordination.Step;
 import dev.muster.coordination.Steps;
 import dev.muster.core.Bytes;
@@ -13,6 +12,7 @@ import dev.muster.core.Life;
 import dev.muster.core.Path;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
+import dev.muster.session.SessionId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
  * Double barriers: so many begin together, and end together. Who comes while a round is open waits
  * for the next one. Whose session it is was looked at before. Methods return at once, from any
  * thread; futures end as {@link Ledger}'s do, and with {@link CoordinationException} or {@link
- * dev.muster.coordination.SessionException} where the answer is no.
+ * dev.muster.session.SessionException} where the answer is no.
  */
 public final class DoubleBarriers {
   public static final String COLLECTION = "double-barriers";
@@ -180,7 +180,7 @@ public final class DoubleBarriers {
    * How it stands with a member in a state.
    *
    * @throws CoordinationException if it is none
-   * @throws dev.muster.coordination.SessionException if its session has ended
+   * @throws dev.muster.session.SessionException if its session has ended
    */
   public static Standing standing(State state, Place place, long session) {
     DoubleBarrier barrier = DoubleBarrier.of(state, place);

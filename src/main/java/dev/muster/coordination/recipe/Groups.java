@@ -4,7 +4,6 @@ import dev.muster.coordination.CoordinationException;
 import dev.muster.coordination.CoordinationException.Reason;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.Place;
-import dev.muster.coordination.SessionId;
 import dev.muster.coordination.Step;
 import dev.muster.coordination.Steps;
 import dev.muster.core.Bytes;
@@ -16,6 +15,7 @@ import dev.muster.core.Path;
 import dev.muster.core.Reply;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
+import dev.muster.session.SessionId;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +26,7 @@ import org.pcollections.TreePMap;
  * Groups whose members are there as long as their sessions: who works together now, and what each
  * says of itself. Whose session it is was looked at before. Methods return at once, from any
  * thread; futures end as {@link Ledger}'s do, and with {@link CoordinationException} or {@link
- * dev.muster.coordination.SessionException} where the answer is no.
+ * dev.muster.session.SessionException} where the answer is no.
  */
 public final class Groups {
   public static final String COLLECTION = "groups";

@@ -1,12 +1,12 @@
 package dev.muster.coordination.recipe;
 
 import dev.muster.coordination.Place;
-import dev.muster.coordination.SessionId;
 import dev.muster.core.Bytes;
 import dev.muster.core.Life;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
+import dev.muster.session.SessionId;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

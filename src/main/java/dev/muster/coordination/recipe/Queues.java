@@ -4,7 +4,6 @@ import dev.muster.coordination.CoordinationException;
 import dev.muster.coordination.CoordinationException.Reason;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.Place;
-import dev.muster.coordination.SessionId;
 import dev.muster.coordination.Step;
 import dev.muster.coordination.Steps;
 import dev.muster.core.Bytes;
@@ -14,6 +13,7 @@ import dev.muster.core.Limits;
 import dev.muster.core.Reply;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
+import dev.muster.session.SessionId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
  * until one acknowledges it. What a dead session had is free again, at its old place. Whose session
  * it is was looked at before. Methods return at once, from any thread; futures end as {@link
  * Ledger}'s do, and with {@link CoordinationException} or {@link
- * dev.muster.coordination.SessionException} where the answer is no.
+ * dev.muster.session.SessionException} where the answer is no.
  */
 public final class Queues {
   public static final String COLLECTION = "queues";

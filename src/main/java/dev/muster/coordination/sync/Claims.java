@@ -2,7 +2,6 @@ package dev.muster.coordination.sync;
 
 import dev.muster.coordination.CoordinationException;
 import dev.muster.coordination.CoordinationException.Reason;
-import dev.muster.coordination.SessionException;
 import dev.muster.coordination.Step;
 import dev.muster.coordination.Steps;
 import dev.muster.core.Change;
@@ -10,6 +9,7 @@ import dev.muster.core.Refusal;
 import dev.muster.core.Reply;
 import dev.muster.core.State;
 import dev.muster.ledger.RefusedException;
+import dev.muster.session.SessionException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package dev.muster.coordination.sync;
 
-import dev.muster.coordination.SessionId;
 import dev.muster.core.Bytes;
 import dev.muster.core.Node;
+import dev.muster.session.SessionId;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.muster.coordination.sync;
 
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.Place;
-import dev.muster.coordination.SessionId;
 import dev.muster.core.Path;
+import dev.muster.session.SessionId;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 

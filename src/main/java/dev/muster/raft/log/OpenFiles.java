@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The ground that {@link DurableLog} stands on: its files while they are open, each use of them
  * under {@link FailStop}, and what needs nothing but the files: term, vote and meters. Any thread.
  */
-abstract class OpenFiles implements Log {
+public abstract class OpenFiles implements Log {
   private static final Logger LOG = Logger.getLogger(DurableLog.class);
 
   final LogOptions options;

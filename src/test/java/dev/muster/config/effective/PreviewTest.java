@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-import dev.muster.config.Content;
+import dev.muster.config.item.Content;
 import dev.muster.core.Bytes;
 import dev.muster.core.State;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.muster.config.effective;
 
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import dev.muster.config.Configs;
 import dev.muster.config.Namespaces;
+import dev.muster.config.item.Configs;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
 import dev.muster.core.Bytes;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.Content;
-import dev.muster.config.ItemMetadata;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
 import dev.muster.core.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.muster.config.Namespaces;
 import dev.muster.coordination.CoordinationException;
-import dev.muster.coordination.SessionException;
 import dev.muster.coordination.Steps;
 import dev.muster.coordination.Turns;
 import dev.muster.core.Bytes;
@@ -16,6 +15,7 @@ import dev.muster.core.Life;
 import dev.muster.core.Reply;
 import dev.muster.core.State;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.session.SessionException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

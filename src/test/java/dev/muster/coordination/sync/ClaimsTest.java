@@ -12,10 +12,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.coordination.CoordinationException;
 import dev.muster.coordination.CoordinationException.Reason;
-import dev.muster.coordination.SessionException;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Path;
+import dev.muster.session.SessionException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

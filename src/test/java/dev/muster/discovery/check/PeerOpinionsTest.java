@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.Namespaces;
-import dev.muster.coordination.Sessions;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
 import dev.muster.core.Life;
@@ -18,6 +17,7 @@ import dev.muster.discovery.check.SecondOpinions.Question;
 import dev.muster.duty.MemoryHeartbeats;
 import dev.muster.ledger.LocalLedger;
 import dev.muster.ledger.MemoryPeers;
+import dev.muster.session.Sessions;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

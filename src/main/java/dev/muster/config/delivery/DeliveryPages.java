@@ -1,0 +1,197 @@
+package dev.muster.config.delivery;
+
+import dev.muster.config.ConfigLimits;
+import dev.muster.config.Namespaces;
+import dev.muster.config.Outcome;
+import dev.muster.config.Segments;
+import dev.muster.config.Writes;
+import dev.muster.config.delivery.Deliveries.DeliveryRecord;
+import dev.muster.config.delivery.Deliveries.Recipient;
+import dev.muster.config.delivery.Deliveries.Result;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Edits;
+import dev.muster.config.item.Preconditions;
+import dev.muster.core.Bytes;
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.core.Guard;
+import dev.muster.core.Life;
+import dev.muster.core.Limits;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+
+/**
+ * How one node adds to {@link Deliveries}: a page at a time, where no other node writes. Pages are
+ * merged as they become many, so that each word is written a few times at most. Whoever may read an
+ * item adds to them: they have their own share of the data budget, and nobody else's.
+ */
+final class DeliveryPages {
+  private DeliveryPages() {}
+
+  /** What writes words about an item; refused if there is no such item, or no room. */
+  static Writes.Decision add(
+      State state,
+      String namespace,
+      String item,
+      String node,
+      List<DeliveryRecord> words,
+      long nowMillis) {
+    Node present = Namespaces.find(state, namespace);
+    if (present == null) {
+      return Namespaces.unknown(namespace);
+    }
+    if (Configs.find(state, namespace, item) == null) {
+      return new Writes.Decision.Answer(Edits.unknown(namespace, item).why());
+    }
+    List<Guard> guards = List.of(new Guard.Exists(Namespaces.path(namespace)));
+    Path path = Deliveries.of(namespace, item).child(Segments.of(node));
+    Node pages = state.tree().find(path);
+    if (pages != null && !Deliveries.isOf(pages, present)) {
+      // Of a former namespace of this name. The next attempt finds none.
+      return new Writes.Decision.Submit(
+          new Command.Transact(guards, List.of(new Change.DeleteSubtree(path))), reply -> null);
+    }
+    List<DeliveryRecord> taken = withinShare(state, words);
+    if (taken.isEmpty()) {
+      return Writes.refuse(
+          Outcome.Reason.DATA_BUDGET,
+          "The storage quota for delivery records is used up. Records expire after a day.");
+    }
+    List<Change> changes = new ArrayList<>();
+    changes.add(new Change.Ensure(path, Life.container()));
+    if (pages != null && pages.subtreeBytes() > ConfigLimits.DELIVERIES_BYTES_MAX) {
+      changes.addAll(shrunk(path, pages, nowMillis));
+    } else if (pages != null && pages.children().size() >= ConfigLimits.DELIVERY_PAGES_MAX) {
+      changes.addAll(merged(path, pages, nowMillis));
+    }
+    changes.add(page(path, taken, ConfigLimits.DELIVERIES_KEPT_MILLIS));
+    return new Writes.Decision.Submit(
+        new Command.Transact(guards, changes),
+        reply -> Preconditions.written(reply, Outcome.Effect.CREATED, null));
+  }
+
+  /**
+   * What was only sent has half of the share, and with what was applied three quarters: there is
+   * room left for failures, which halt rollouts.
+   */
+  private static List<DeliveryRecord> withinShare(State state, List<DeliveryRecord> words) {
+    Node all = state.tree().find(Deliveries.ALL);
+    long bytes = all == null ? 0 : all.subtreeBytes();
+    long quarter = state.settings().dataBudgetBytes() / ConfigLimits.DELIVERIES_SHARE / 4;
+    return words.stream().filter(word -> bytes < quarter * quarters(word.result())).toList();
+  }
+
+  private static int quarters(Result result) {
+    return switch (result) {
+      case RECEIVED -> 2;
+      case APPLIED -> 3;
+      case FAILED -> 4;
+    };
+  }
+
+  private static Change page(Path path, List<DeliveryRecord> words, long ttlMillis) {
+    return new Change.Create(
+        path.child("p"),
+        Bytes.utf8(Deliveries.page(words)),
+        TreePMap.empty(),
+        new Life.Ttl(Math.max(Limits.NODE_TTL_MILLIS_MIN, ttlMillis)),
+        true);
+  }
+
+  /** What is left of pages stays no longer than the last of them would have. */
+  private static List<Change> replaced(
+      Path path, Node pages, List<String> names, List<DeliveryRecord> words, long nowMillis) {
+    List<Change> changes = new ArrayList<>();
+    names.forEach(name -> changes.add(new Change.Delete(path.child(name))));
+    if (!words.isEmpty()) {
+      long endMillis =
+          names.stream().map(pages::child).mapToLong(DeliveryPages::endMillis).max().orElse(0);
+      changes.add(page(path, words, endMillis - nowMillis));
+    }
+    return changes;
+  }
+
+  private static long endMillis(@Nullable Node page) {
+    return page != null && page.stat().life() instanceof Life.Ttl ttl
+        ? page.stat().createdMillis() + ttl.ttlMillis()
+        : 0;
+  }
+
+  /** Small ones as one: of those that end at about the same time, for they will end together. */
+  private static List<Change> merged(Path path, Node pages, long nowMillis) {
+    Map<Long, List<String>> byEnd =
+        pages.children().entrySet().stream()
+            .filter(page -> page.getValue().data().length() <= ConfigLimits.DELIVERY_PAGE_BYTES)
+            .sorted(Comparator.comparingInt(page -> page.getValue().data().length()))
+            .collect(
+                Collectors.groupingBy(
+                    page -> endMillis(page.getValue()) / ConfigLimits.DELIVERIES_MERGED_MILLIS,
+                    Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
+    List<String> small =
+        byEnd.values().stream().max(Comparator.comparingInt(List::size)).orElse(List.of()).stream()
+            .limit(ConfigLimits.DELIVERY_PAGES_MAX / 2)
+            .toList();
+    if (small.size() < 2) {
+      return List.of();
+    }
+    List<DeliveryRecord> words = new ArrayList<>();
+    small.forEach(name -> words.addAll(words(pages, name)));
+    return replaced(
+        path,
+        pages,
+        small,
+        Deliveries.fold(words).stream().flatMap(each -> each.words().stream()).toList(),
+        nowMillis);
+  }
+
+  private static List<DeliveryRecord> words(Node pages, String name) {
+    Node page = pages.child(name);
+    return page == null ? List.of() : Deliveries.read(page, line -> true);
+  }
+
+  /**
+   * The page that has most of what can be spared, without it: that is all but each client's last
+   * revision and failures. If there is nothing to spare, the oldest page goes.
+   */
+  private static List<Change> shrunk(Path path, Node pages, long nowMillis) {
+    Map<String, List<DeliveryRecord>> byPage = new HashMap<>();
+    pages.children().keySet().forEach(name -> byPage.put(name, words(pages, name)));
+    Map<String, Long> last = new HashMap<>();
+    for (Recipient each :
+        Deliveries.fold(byPage.values().stream().flatMap(List::stream).toList())) {
+      last.put(each.client(), each.last().revision());
+    }
+    String most = "";
+    List<DeliveryRecord> rest = List.of();
+    int spared = 0;
+    for (Map.Entry<String, List<DeliveryRecord>> page : byPage.entrySet()) {
+      List<DeliveryRecord> needed = needed(page.getValue(), last);
+      if (page.getValue().size() - needed.size() > spared) {
+        spared = page.getValue().size() - needed.size();
+        most = page.getKey();
+        rest = needed;
+      }
+    }
+    return spared == 0
+        ? List.of(new Change.Delete(path.child(pages.children().firstKey())))
+        : replaced(path, pages, List.of(most), rest, nowMillis);
+  }
+
+  private static List<DeliveryRecord> needed(List<DeliveryRecord> words, Map<String, Long> last) {
+    return words.stream()
+        .filter(
+            word ->
+                word.result() == Result.FAILED
+                    || last.getOrDefault(word.client(), -1L) == word.revision())
+        .toList();
+  }
+}

@@ -1,0 +1,176 @@
+package dev.muster.config.item;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.muster.config.ConfigLimits;
+import dev.muster.config.InvalidMetadataException;
+import dev.muster.core.Bytes;
+import dev.muster.core.LimitExceededException;
+import dev.muster.core.Limits;
+import dev.muster.core.Node;
+import dev.muster.format.Encoding;
+import dev.muster.format.Format;
+import dev.muster.format.FormatException;
+import dev.muster.format.parse.Documents;
+import java.nio.charset.Charset;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an item holds.
+ *
+ * @param type the media type that it is kept and delivered with
+ * @param isSealed whether the data is what is kept of a secret, rather than what it says
+ */
+public record Content(String type, Bytes data, boolean isSealed) {
+  /** Of bytes that nobody has said anything about. */
+  public static final String TYPE_DEFAULT = "application/octet-stream";
+
+  /** What a type must be, which is delivered as the header {@code Content-Type}. */
+  public static final String TYPE_RULE =
+      "a media type of at most "
+          + ConfigLimits.CONTENT_TYPE_BYTES_MAX
+          + " characters, such as 'application/yaml' or 'text/plain; charset=utf-8'";
+
+  private static final String TOKEN = "[A-Za-z0-9!#$&^_.+'`|~%-]{1,127}";
+  private static final Pattern TYPE =
+      Pattern.compile(
+          TOKEN
+              + "/"
+              + TOKEN
+              + "(?:[ \\t]*;[ \\t]*"
+              + TOKEN
+              + "=(?:"
+              + TOKEN
+              + "|\"[\\x20\\x21\\x23-\\x5B\\x5D-\\x7E]{0,127}\")){0,8}");
+
+  /** A {@code .conf} name other than a layer's. It may be HOCON, or belong to nginx or Redis. */
+  private static final Pattern GENERIC_CONF = Pattern.compile("(?!application[-+.]).*\\.(?i:conf)");
+
+  private static final Pattern BLANK = Pattern.compile("\\uFEFF?[ \\t\\r\\n]*");
+
+  /** Creates unencrypted content. */
+  public Content(String type, Bytes data) {
+    this(type, data, false);
+  }
+
+  /** Whether a content may be kept with this type; see {@link #TYPE_RULE}. */
+  public static boolean isType(String type) {
+    return type.length() <= ConfigLimits.CONTENT_TYPE_BYTES_MAX
+        && type.indexOf('*') < 0
+        && TYPE.matcher(type).matches();
+  }
+
+  /**
+   * This, if it may be written; what was written once is read whatever the rules are now.
+   *
+   * @throws InvalidMetadataException if its type is none
+   * @throws LimitExceededException if it is too large
+   */
+  public Content checked() {
+    if (!isType(type)) {
+      throw new InvalidMetadataException(
+          "contentType", "The content type must be " + TYPE_RULE + ".");
+    }
+    Limits.atMost("node.data", data.length(), Limits.NODE_DATA_BYTES_MAX, "bytes");
+    return this;
+  }
+
+  /** Creates content of the declared type, inferring it from the name if it is the default. */
+  public static Content of(String declaredType, String item, Bytes data) {
+    return new Content(
+        declaredType.equals(TYPE_DEFAULT) ? inferType(item).orElse(declaredType) : declaredType,
+        data);
+  }
+
+  /** What an item holds. */
+  public static Content of(Node item) {
+    return new Content(
+        Configs.contentType(item), item.data(), ItemMetadata.isSecret(item.attributes()));
+  }
+
+  /** The same content as it is kept, or as it is told. */
+  public Content with(Bytes otherData, boolean sealed) {
+    return new Content(type, otherData, sealed);
+  }
+
+  /**
+   * Returns the format given by the content type or, for plain text and the default type, by the
+   * item's extension.
+   */
+  public Format format(String item) {
+    Format declared = Format.ofContentType(type);
+    return hasGenericType()
+        ? Format.ofName(item).filter(Format::isStructured).orElse(declared)
+        : declared;
+  }
+
+  /** Returns the content type that an item's extension implies. */
+  public static Optional<String> inferType(String item) {
+    return Format.ofName(item)
+        .map(format -> isGenericConf(item) ? Format.TEXT : format)
+        .map(Format::contentType);
+  }
+
+  /**
+   * Returns the format that the content must be valid in. A generic {@code .conf} only has to be
+   * text, but is still read as HOCON when a layer includes it or a caller asks for a property.
+   */
+  public Format requiredFormat(String item) {
+    return hasGenericType() && isGenericConf(item) ? Format.TEXT : format(item);
+  }
+
+  private boolean hasGenericType() {
+    return type.startsWith(TYPE_DEFAULT) || Format.ofContentType(type) == Format.TEXT;
+  }
+
+  private static boolean isGenericConf(String item) {
+    return GENERIC_CONF.matcher(item.substring(item.lastIndexOf('/') + 1)).matches();
+  }
+
+  public boolean isBlank() {
+    return BLANK.matcher(data.utf8()).matches();
+  }
+
+  /**
+   * Parses the content in its {@link #format}.
+   *
+   * @throws FormatException if it is malformed or not structured
+   */
+  public Documents documents(String item) {
+    return Documents.parse(format(item), utf8());
+  }
+
+  /**
+   * Returns the data transcoded from its declared charset. UTF-8 data is returned as is, neither
+   * copied nor validated.
+   *
+   * @throws FormatException if the charset is unsupported or the data is invalid in it
+   */
+  public byte[] utf8() {
+    return Encoding.toUtf8(data.array(), charset());
+  }
+
+  /** Decodes the data, keeping a byte order mark. Returns null if it is encrypted or not text. */
+  public @Nullable String text() {
+    try {
+      // Some clients add a charset to every type, and any bytes are valid ISO-8859-1.
+      Charset charset = Format.ofContentType(type).isText() ? charset() : UTF_8;
+      return isSealed ? null : Encoding.decode(data.array(), charset);
+    } catch (FormatException binary) {
+      return null;
+    }
+  }
+
+  /**
+   * Returns this content with edited text, in the same charset and with the same byte order mark.
+   */
+  Content withText(String edited) {
+    return new Content(type, Bytes.wrap(Encoding.encodeLike(data.array(), charset(), edited)));
+  }
+
+  private Charset charset() {
+    return Encoding.charset(type, data.array());
+  }
+}

@@ -1,0 +1,245 @@
+package dev.muster.config.item;
+
+import dev.muster.config.ConfigLimits;
+import dev.muster.config.Outcome;
+import dev.muster.config.history.Releases;
+import dev.muster.core.Node;
+import dev.muster.core.State;
+import dev.muster.format.Format;
+import dev.muster.format.FormatException;
+import dev.muster.format.edit.MergePatch;
+import dev.muster.format.edit.SingleProperty;
+import dev.muster.format.parse.Document;
+import dev.muster.format.parse.Documents;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The ways in which items change. */
+public final class Edits {
+  private Edits() {}
+
+  /** A whole content, whose syntax was checked. */
+  static Edit put(String namespace, String name, Content content, MetadataChange metadata) {
+    return new Edit() {
+      @Override
+      public Result of(State state, @Nullable Node item) {
+        return new Edition(
+            content,
+            metadata.applyTo(
+                item == null
+                    ? ItemMetadata.NONE.secretIf(Releases.wasSecret(state, namespace, name))
+                    : metadata(item)),
+            item != null && content.equals(Content.of(item))
+                ? Releases.Action.DESCRIBED
+                : Releases.Action.PUBLISHED,
+            0,
+            Check.SCHEMAS,
+            true);
+      }
+
+      @Override
+      public boolean isOfSecret(State state, @Nullable Node item) {
+        return Boolean.TRUE.equals(metadata.secret())
+            || Edit.super.isOfSecret(state, item)
+            || (item == null && Releases.wasSecret(state, namespace, name));
+      }
+    };
+  }
+
+  /** The same content, described otherwise. */
+  static Edit describe(String namespace, String name, ItemMetadata metadata) {
+    return new Edit() {
+      @Override
+      public Result of(State state, @Nullable Node item) {
+        return item == null
+            ? unknown(namespace, name)
+            : new Edition(
+                Content.of(item),
+                metadata.secretIf(metadata(item).isSecret()),
+                Releases.Action.DESCRIBED,
+                0,
+                Check.NOTHING,
+                true);
+      }
+
+      @Override
+      public boolean dependsOnContent() {
+        return true; // its release says that it was so
+      }
+
+      @Override
+      public int attemptsMax() {
+        return ConfigLimits.EDIT_ATTEMPTS_MAX;
+      }
+    };
+  }
+
+  /** An old release again, content and metadata. */
+  static Edit rollback(String namespace, String name, long number) {
+    return new Edit() {
+      @Override
+      public Result of(State state, @Nullable Node item) {
+        Releases.Release release = Releases.find(state, namespace, name, number);
+        if (release == null || release.action() == Releases.Action.DELETED) {
+          return new Impossible(
+              new Outcome.Refused(
+                  Outcome.Reason.UNKNOWN_RELEASE,
+                  "Release %d of '%s' %s."
+                      .formatted(
+                          number,
+                          name,
+                          release == null
+                              ? "does not exist or is no longer retained"
+                              : "is a deletion and has no content to restore"),
+                  number));
+        }
+        boolean isSecret = item != null && metadata(item).isSecret(); // and stays so
+        return new Edition(
+            release.held(),
+            release.metadata().secretIf(isSecret || release.metadata().isSecret()),
+            Releases.Action.ROLLED_BACK,
+            number,
+            Check.ALL,
+            true);
+      }
+
+      @Override
+      public long parsedBytes(@Nullable Node item) {
+        return Long.MAX_VALUE; // a release that is found only later
+      }
+    };
+  }
+
+  /** What a merge patch makes of the content. */
+  static Edit patch(Publisher publisher, String namespace, String name, byte[] patch, int line) {
+    return new PartEdit(
+        publisher,
+        namespace,
+        name,
+        patch.length,
+        Format::isPatchable,
+        documents -> Optional.of(MergePatch.apply(documents.at(line), patch)));
+  }
+
+  /** The content with one property set. */
+  public static Edit property(
+      Publisher publisher, String namespace, String name, String key, String value, int line) {
+    return new PartEdit(
+        publisher,
+        namespace,
+        name,
+        value.length(),
+        Format::isEditable,
+        documents -> {
+          Document target = documents.forKey(key, line).orElseGet(() -> documents.at(line));
+          return inPlace(SingleProperty.set(target, key, value));
+        });
+  }
+
+  /** The content without one property. */
+  public static Edit removal(
+      Publisher publisher, String namespace, String name, String key, int line) {
+    return new PartEdit(
+        publisher,
+        namespace,
+        name,
+        0,
+        Format::isEditable,
+        documents ->
+            documents
+                .forKey(key, line)
+                .flatMap(document -> SingleProperty.remove(document, key))
+                .flatMap(Edits::inPlace));
+  }
+
+  private static Optional<MergePatch.Patched> inPlace(String text) {
+    return Optional.of(new MergePatch.Patched(text, true));
+  }
+
+  private static ItemMetadata metadata(Node item) {
+    return ItemMetadata.of(item.attributes());
+  }
+
+  public static Edit.Impossible unknown(String namespace, String name) {
+    return new Edit.Impossible(
+        new Outcome.Refused(
+            Outcome.Reason.UNKNOWN_ITEM,
+            "Item '" + name + "' does not exist in namespace '" + namespace + "'."));
+  }
+
+  /**
+   * A change of a part of the content that is there.
+   *
+   * @param publisher tells what is there
+   * @param change tells the content after it; absent if what it is about is not there
+   */
+  private record PartEdit(
+      Publisher publisher,
+      String namespace,
+      String name,
+      int changeBytes,
+      Function<Format, Boolean> allowed,
+      Function<Documents, Optional<MergePatch.Patched>> change)
+      implements Edit {
+
+    @Override
+    public Result of(State state, @Nullable Node item) {
+      if (item == null) {
+        return unknown(namespace, name);
+      }
+      Content before = publisher.read(state, namespace, name, item);
+      Format format = before.format(name);
+      if (!allowed.apply(format)) {
+        return new Impossible(
+            new Outcome.Refused(
+                Outcome.Reason.UNSUPPORTED_FORMAT,
+                "This edit is not supported for "
+                    + before.type()
+                    + ". Publish the whole file instead.",
+                -1,
+                Map.of("format", format.contentType())));
+      }
+      try {
+        MergePatch.Patched after = change.apply(before.documents(name)).orElse(null);
+        if (after == null) {
+          return new Impossible(
+              new Outcome.Refused(
+                  Outcome.Reason.UNKNOWN_PROPERTY,
+                  "Item '" + name + "' has no property with this key."));
+        }
+
+        return new Edition(
+            before.withText(after.text()),
+            metadata(item),
+            Releases.Action.PUBLISHED,
+            0,
+            Check.SCHEMAS,
+            after.inPlace());
+      } catch (FormatException impossible) {
+        return new Impossible(
+            new Outcome.Refused(
+                Outcome.Reason.INAPPLICABLE_CHANGE,
+                String.valueOf(impossible.getMessage()),
+                -1,
+                Map.of("problems", impossible.problems())));
+      }
+    }
+
+    @Override
+    public long parsedBytes(@Nullable Node item) {
+      return (long) changeBytes + (item == null ? 0 : item.data().length());
+    }
+
+    @Override
+    public boolean dependsOnContent() {
+      return true;
+    }
+
+    @Override
+    public int attemptsMax() {
+      return ConfigLimits.EDIT_ATTEMPTS_MAX;
+    }
+  }
+}

@@ -1,0 +1,155 @@
+package dev.muster.config.item;
+
+import dev.muster.config.ConfigLimits;
+import dev.muster.config.InvalidMetadataException;
+import dev.muster.core.Bytes;
+import dev.muster.core.LimitExceededException;
+import dev.muster.core.Limits;
+import dev.muster.core.PlainText;
+import java.util.Collections;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.pcollections.PSortedMap;
+
+/**
+ * What is known of an item beside its content. Kept as attributes of its node and of each of its
+ * releases: {@code owner}, {@code description}, {@code label.NAME} for every label, and {@code
+ * secret}.
+ *
+ * @param owner whom to ask; empty for none
+ * @param description may contain line breaks and tabs; empty for none
+ * @param labels by name
+ * @param isSecret whether its content is kept sealed, and told to those only who may reveal it
+ */
+public record ItemMetadata(
+    String owner, String description, SortedMap<String, String> labels, boolean isSecret) {
+  public static final String LABEL_NAME_RULE =
+      "1 to 63 letters, digits, '.', '_', '-' or '/' (ASCII), starting with a letter or digit";
+  public static final String LABEL_VALUE_RULE =
+      "up to 128 letters, digits, '.', '_', '-', '/', ':' or '@' (ASCII)";
+
+  public static final ItemMetadata NONE = new ItemMetadata("", "", Collections.emptySortedMap());
+
+  private static final String OWNER = "owner";
+  private static final String DESCRIPTION = "description";
+  private static final String LABEL = "label.";
+  private static final String SECRET = "secret";
+
+  private static final Pattern LABEL_NAME =
+      Pattern.compile(
+          "[A-Za-z0-9][A-Za-z0-9._/-]{0," + (ConfigLimits.LABEL_NAME_CHARS_MAX - 1) + "}");
+  private static final Pattern LABEL_VALUE =
+      Pattern.compile("[A-Za-z0-9._/:@-]{0," + ConfigLimits.LABEL_VALUE_CHARS_MAX + "}");
+
+  public ItemMetadata {
+    labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
+  }
+
+  public ItemMetadata(String owner, String description, SortedMap<String, String> labels) {
+    this(owner, description, labels, false);
+  }
+
+  /** Whether the content beside these attributes is sealed. */
+  public static boolean isSecret(PSortedMap<String, String> attributes) {
+    return attributes.containsKey(SECRET);
+  }
+
+  /** The attributes of a content, with the mark of those that are sealed. */
+  public static PSortedMap<String, String> with(
+      PSortedMap<String, String> attributes, boolean sealed) {
+    return sealed ? attributes.plus(SECRET, "true") : attributes;
+  }
+
+  /** The attributes of an item whose content is not sealed, whatever they said before. */
+  public static PSortedMap<String, String> unsealed(PSortedMap<String, String> attributes) {
+    return attributes.minus(SECRET);
+  }
+
+  /** The same, secret if that is said. */
+  public ItemMetadata secretIf(boolean secret) {
+    return secret == isSecret ? this : new ItemMetadata(owner, description, labels, secret);
+  }
+
+  /**
+   * This, if it may be written; what was written once is read whatever the rules are now.
+   *
+   * @throws InvalidMetadataException naming the field and what would be right
+   * @throws LimitExceededException naming the limit
+   */
+  ItemMetadata checked() {
+    checkText(OWNER, owner, ConfigLimits.OWNER_BYTES_MAX);
+    checkText(
+        DESCRIPTION,
+        description.replaceAll("[\\t\\r\\n]", " "),
+        ConfigLimits.DESCRIPTION_BYTES_MAX);
+    Limits.atMost("item.labels", labels.size(), ConfigLimits.LABELS_MAX, "labels");
+    long bytes = 0;
+    for (Map.Entry<String, String> label : labels.entrySet()) {
+      String name = checkLabelName(label.getKey());
+      if (!LABEL_VALUE.matcher(label.getValue()).matches()) {
+        throw new InvalidMetadataException(
+            "labels." + name, "A label value must be " + LABEL_VALUE_RULE + ".");
+      }
+      bytes += name.length() + label.getValue().length();
+    }
+    Limits.atMost("item.labels.bytes", bytes, ConfigLimits.LABELS_BYTES_MAX, "bytes");
+    return this;
+  }
+
+  private static void checkText(String field, String text, int bytesMax) {
+    PlainText.firstFault(text)
+        .ifPresent(
+            fault -> {
+              throw new InvalidMetadataException(field, PlainText.describe(text, fault));
+            });
+    Limits.atMost("item." + field, Bytes.utf8(text).length(), bytesMax, "bytes");
+  }
+
+  /**
+   * The name, if a label may have it.
+   *
+   * @throws InvalidMetadataException otherwise
+   */
+  public static String checkLabelName(String name) {
+    if (!LABEL_NAME.matcher(name).matches()) {
+      throw new InvalidMetadataException("labels", "A label name must be " + LABEL_NAME_RULE + ".");
+    }
+    return name;
+  }
+
+  /** What the attributes of an item, or of a release, say. */
+  public static ItemMetadata of(PSortedMap<String, String> attributes) {
+    if (attributes.size() == 1) {
+      return NONE; // nothing but the content type: most items
+    }
+    SortedMap<String, String> labels = new TreeMap<>();
+    attributes.forEach(
+        (name, value) -> {
+          if (name.startsWith(LABEL)) {
+            labels.put(name.substring(LABEL.length()), value);
+          }
+        });
+    return new ItemMetadata(
+        attributes.getOrDefault(OWNER, ""),
+        attributes.getOrDefault(DESCRIPTION, ""),
+        labels,
+        isSecret(attributes));
+  }
+
+  /** The attributes with what this says; there is nothing of another's metadata in them. */
+  public PSortedMap<String, String> in(PSortedMap<String, String> attributes) {
+    PSortedMap<String, String> all = attributes;
+    if (!owner.isEmpty()) {
+      all = all.plus(OWNER, owner);
+    }
+    if (!description.isEmpty()) {
+      all = all.plus(DESCRIPTION, description);
+    }
+    for (Map.Entry<String, String> label : labels.entrySet()) {
+      all = all.plus(LABEL + label.getKey(), label.getValue());
+    }
+    return with(all, isSecret);
+  }
+}

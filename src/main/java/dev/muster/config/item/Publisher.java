@@ -1,0 +1,379 @@
+package dev.muster.config.item;
+
+import dev.muster.config.Namespaces;
+import dev.muster.config.Outcome;
+import dev.muster.config.ParseExecutor;
+import dev.muster.config.Precondition;
+import dev.muster.config.Quota;
+import dev.muster.config.Writes;
+import dev.muster.config.history.Releases;
+import dev.muster.config.item.Edit.Edition;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.schema.ContentValidator;
+import dev.muster.config.schema.Schemas;
+import dev.muster.config.schema.Schemas.Schema;
+import dev.muster.config.secret.SecretException;
+import dev.muster.config.secret.Secrets;
+import dev.muster.core.Bytes;
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.core.Guard;
+import dev.muster.core.Life;
+import dev.muster.core.Limits;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.ledger.Ledger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
+/**
+ * The one way by which a content becomes that of an item, whoever publishes it: it is of its
+ * format, it satisfies every schema that covers the item, and it makes a release, all in one
+ * transaction that does not happen unless what was looked at is still so. What is parsed is parsed
+ * off the event loop if it is large, or if a schema is to be applied, which may ask for much. What
+ * is secret is sealed here, and nowhere else.
+ */
+public final class Publisher {
+  private final Ledger ledger;
+  private final Secrets secrets;
+  private final boolean reveals;
+  private final ContentValidator checks;
+
+  /**
+   * @param reveals see {@link Configs#revealing}
+   */
+  public Publisher(Ledger ledger, Secrets secrets, boolean reveals) {
+    this(ledger, secrets, reveals, new ContentValidator());
+  }
+
+  private Publisher(Ledger ledger, Secrets secrets, boolean reveals, ContentValidator checks) {
+    this.ledger = ledger;
+    this.secrets = secrets;
+    this.reveals = reveals;
+    this.checks = checks;
+  }
+
+  public Publisher over(Ledger other) {
+    return new Publisher(other, secrets, reveals, checks);
+  }
+
+  public Publisher revealing() {
+    return new Publisher(ledger, secrets, true, checks);
+  }
+
+  /** What a writer asks for. */
+  private record Request(
+      String namespace,
+      String item,
+      Path path,
+      Edit edit,
+      Publication publication,
+      Precondition precondition) {}
+
+  /** Publishes a whole content. */
+  CompletableFuture<Outcome> put(
+      String namespace,
+      String item,
+      Content content,
+      MetadataChange metadata,
+      Publication publication,
+      Precondition precondition) {
+    content.checked(); // refused before anything else is done
+    metadata.applyTo(ItemMetadata.NONE);
+    return ParseExecutor.run(
+            ParseExecutor.isLarge(content.data().length()), () -> fault(item, content))
+        .thenCompose(
+            fault ->
+                fault instanceof Outcome.Refused
+                    ? CompletableFuture.completedFuture(fault)
+                    : publish(
+                        namespace,
+                        item,
+                        Edits.put(namespace, item, content, metadata),
+                        publication,
+                        precondition));
+  }
+
+  private static @Nullable Outcome fault(String item, Content content) {
+    return ContentValidator.syntax(item, content);
+  }
+
+  /** As {@link Configs#fault}. */
+  public Outcome.@Nullable Refused fault(
+      State state, String namespace, String item, Content content, ItemMetadata metadata) {
+    checkLimits(namespace, item, content, metadata);
+    Outcome.@Nullable Refused fault = ContentValidator.syntax(item, content);
+    return fault != null
+        ? fault
+        : checks.schemas(namespace, item, Schemas.covering(state, namespace, item), content);
+  }
+
+  /** See {@link Configs#validateImported}. */
+  Outcome.@Nullable Refused validateImported(
+      State state, String namespace, String item, Content content, ItemMetadata metadata) {
+    checkLimits(namespace, item, content, metadata);
+    if (metadata.isSecret()) {
+      Limits.atMost("secret.bytes", content.data().length(), Secrets.BYTES_MAX, "bytes");
+    }
+    Outcome.@Nullable Refused fault = ContentValidator.syntaxUnlessBlank(item, content);
+    return fault != null
+        ? fault
+        : checks.schemas(namespace, item, Schemas.covering(state, namespace, item), content);
+  }
+
+  private static void checkLimits(
+      String namespace, String item, Content content, ItemMetadata metadata) {
+    content.checked();
+    metadata.checked();
+    Releases.of(namespace, item); // rejects a name that is too long for its history
+  }
+
+  /** Encrypts an empty value and discards the result, to test the keys. */
+  @Nullable String encryptionError(State state, String namespace) {
+    try {
+      secrets.seal(state, namespace, "", Bytes.EMPTY, new ArrayList<>(), new ArrayList<>());
+      return null;
+    } catch (SecretException e) {
+      return e.getMessage();
+    }
+  }
+
+  /** Applies an edit, retrying after concurrent writes. */
+  public CompletableFuture<Outcome> publish(
+      String namespace,
+      String item,
+      Edit edit,
+      Publication publication,
+      Precondition precondition) {
+    Path path = Configs.path(namespace, item);
+    Releases.of(namespace, item); // a name that is too long for its history is refused here
+    Request request = new Request(namespace, item, path, edit, publication, precondition);
+    return Writes.run(ledger, edit.attemptsMax(), state -> decide(state, request));
+  }
+
+  private CompletableFuture<Writes.Decision> decide(State state, Request request) {
+    if (!Namespaces.exists(state, request.namespace)) {
+      return CompletableFuture.completedFuture(Namespaces.unknown(request.namespace));
+    }
+    Outcome.@Nullable Refused underWay =
+        request.edit.endsRollout()
+            ? null
+            : Rollouts.inTheWay(state, request.namespace, request.item);
+    if (underWay != null) {
+      return CompletableFuture.completedFuture(new Writes.Decision.Answer(underWay));
+    }
+    Node node = state.tree().find(request.path);
+    Node item = Configs.asItem(node);
+    Writes.@Nullable Decision refused =
+        Preconditions.check(request.precondition, "the item '" + request.item + "'", item);
+    if (refused != null) {
+      return CompletableFuture.completedFuture(refused);
+    }
+    List<Schema> schemas = Schemas.covering(state, request.namespace, request.item);
+    boolean large =
+        !schemas.isEmpty()
+            || request.edit.isOfSecret(state, item)
+            || ParseExecutor.isLarge(request.edit.parsedBytes(item));
+    return ParseExecutor.run(large, () -> decide(state, request, node, item, schemas));
+  }
+
+  private Writes.Decision decide(
+      State state,
+      Request request,
+      @Nullable Node node,
+      @Nullable Node item,
+      List<Schema> schemas) {
+    Edit.Result result = request.edit.of(state, item);
+    if (result instanceof Edit.Impossible impossible) {
+      return new Writes.Decision.Answer(impossible.why());
+    }
+    Edition edition = (Edition) result;
+    boolean isSecret =
+        item == null
+            ? Releases.wasSecret(state, request.namespace, request.item)
+            : ItemMetadata.isSecret(item.attributes());
+    if (isSecret && !edition.metadata().isSecret() && !reveals) {
+      // Else whoever may not know it has the next one published in clear.
+      throw withheld(request.item, "making it a plain item requires the reveal permission");
+    }
+    PSortedMap<String, String> attributes =
+        edition.metadata().in(TreePMap.singleton(Configs.CONTENT_TYPE, edition.content().type()));
+    if (item != null
+        && !request.edit.endsRollout()
+        && item.attributes().equals(attributes)
+        && holds(state, request, item, edition.content())) {
+      return unchanged(request, item);
+    }
+    Outcome.@Nullable Refused fault = fault(request, edition, schemas);
+    return fault == null
+        ? submit(state, request, edition, attributes, node, item)
+        : new Writes.Decision.Answer(fault);
+  }
+
+  /** Whether an item has this content already, as far as the writer may know. */
+  private boolean holds(State state, Request request, Node item, Content content) {
+    Content held = Content.of(item);
+    if (reveals && held.isSealed() && !content.isSealed()) {
+      try {
+        held = read(state, request.namespace, request.item, item);
+      } catch (SecretException unreadable) {
+        return false; // it can still be replaced
+      }
+    }
+    return held.equals(content);
+  }
+
+  /**
+   * What an item says, for who changes a part of it.
+   *
+   * @throws SecretException if it is a secret that may not be revealed, or cannot be here
+   */
+  Content read(State state, String namespace, String name, Node item) {
+    Content held = Content.of(item);
+    if (!held.isSealed()) {
+      return held;
+    }
+    if (!reveals) {
+      throw withheld(name, "editing part of it requires the reveal permission");
+    }
+    return held.with(secrets.open(state, namespace, name, held.data()), false);
+  }
+
+  public static SecretException withheld(String item, String why) {
+    return new SecretException(
+        SecretException.Reason.WITHHELD, "Item '" + item + "' is secret: " + why + ".");
+  }
+
+  /**
+   * A content of a secret as it is to be kept.
+   *
+   * @param guards gets what must be so when it is written
+   * @param changes gets what must be written before it
+   */
+  public Content sealed(
+      State state,
+      String namespace,
+      String item,
+      Content content,
+      List<Guard> guards,
+      List<Change> changes) {
+    if (content.isSealed()) {
+      guards.add(secrets.openable(state, namespace, item, content.data()));
+      return content;
+    }
+    return content.with(
+        secrets.seal(state, namespace, item, content.data(), guards, changes), true);
+  }
+
+  /**
+   * A secret that is published again as it was sealed is not checked: whoever may publish, but not
+   * reveal it, could find out by schemas what is in it.
+   */
+  private Outcome.@Nullable Refused fault(Request request, Edition edition, List<Schema> schemas) {
+    if (edition.content().isSealed()) {
+      return null;
+    }
+    Outcome.@Nullable Refused fault =
+        edition.check() == Edit.Check.ALL
+            ? ContentValidator.syntaxUnlessBlank(request.item, edition.content())
+            : null;
+    return fault != null || edition.check() == Edit.Check.NOTHING
+        ? fault
+        : checks.schemas(request.namespace, request.item, schemas, edition.content());
+  }
+
+  private static Writes.Decision unchanged(Request request, Node item) {
+    List<Guard> guards =
+        List.of(
+            new Guard.Exists(Namespaces.path(request.namespace)),
+            new Guard.Modified(request.path, item.stat().modifiedRevision()));
+    return new Writes.Decision.Submit(
+        new Command.Transact(guards, List.of()),
+        reply -> Preconditions.written(reply, Outcome.Effect.UNCHANGED, item.stat()));
+  }
+
+  private Writes.Decision submit(
+      State state,
+      Request request,
+      Edition clear,
+      PSortedMap<String, String> attributes,
+      @Nullable Node node,
+      @Nullable Node item) {
+    List<Guard> guards = guards(state, request, clear, node, item);
+    List<Change> changes = new ArrayList<>(5);
+    Edition edition =
+        clear.metadata().isSecret()
+            ? clear.holding(
+                sealed(state, request.namespace, request.item, clear.content(), guards, changes))
+            : clear;
+    if (Rollouts.find(state, request.namespace, request.item) != null) { // this ends it
+      changes.add(new Change.DeleteSubtree(Rollouts.of(request.namespace, request.item)));
+    }
+    changes.addAll(request.edit.changes());
+    if (!request.edit.endsRollout()) { // which has its room
+      Outcome.@Nullable Refused full =
+          Quota.demandRoom(state, request.namespace, item == null, guards);
+      if (full != null) {
+        return new Writes.Decision.Answer(full);
+      }
+    }
+    if (node == null && request.path.depth() > 3) {
+      changes.add(new Change.Ensure(request.path.parent(), Life.persistent()));
+    }
+    add(state, request.path, edition, attributes, request.publication, changes);
+    Outcome.Effect effect = item == null ? Outcome.Effect.CREATED : Outcome.Effect.REPLACED;
+    boolean inPlace = edition.inPlace();
+    return new Writes.Decision.Submit(
+        new Command.Transact(guards, changes),
+        reply -> Preconditions.written(reply, effect, null, inPlace),
+        request.edit.backing(state));
+  }
+
+  /** What makes an item an edition that was checked, and a release of it. */
+  public static void add(
+      State state,
+      Path path,
+      Edition edition,
+      PSortedMap<String, String> attributes,
+      Publication publication,
+      List<Change> changes) {
+    Releases.add(state, path, edition, publication, changes);
+    changes.add(
+        edition.check() == Edit.Check.NOTHING
+            ? new Change.SetAttributes(path, attributes)
+            : new Change.Put(path, edition.content().data(), attributes));
+  }
+
+  /** What must still be so for the edition to be right. */
+  private static List<Guard> guards(
+      State state, Request request, Edition edition, @Nullable Node node, @Nullable Node item) {
+    List<Guard> guards = new ArrayList<>(request.edit.guards());
+    guards.add(new Guard.Exists(Namespaces.path(request.namespace)));
+    Rollout rollout = Rollouts.find(state, request.namespace, request.item);
+    guards.add(
+        rollout == null
+            ? new Guard.Absent(Rollouts.of(request.namespace, request.item))
+            : Rollouts.unchanged(request.namespace, request.item, rollout));
+    boolean demanding = !(request.precondition instanceof Precondition.None);
+    if (node == null) {
+      guards.add(new Guard.Absent(request.path));
+    } else if (item == null || demanding || request.edit.dependsOnContent()) {
+      guards.add(new Guard.Modified(request.path, node.stat().modifiedRevision()));
+    } else {
+      // A whole content does not depend on the one before, and its writers do not hinder each
+      // other; but what it keeps of the attributes must not have changed meanwhile.
+      guards.add(new Guard.Created(request.path, node.stat().createdRevision()));
+      guards.add(new Guard.AttributesVersion(request.path, node.stat().attributesVersion()));
+    }
+    if (edition.check() != Edit.Check.NOTHING) {
+      guards.add(Schemas.unchanged(state, request.namespace));
+    }
+    return guards;
+  }
+}

@@ -1,0 +1,303 @@
+package dev.muster.config.review;
+
+import dev.muster.config.ConfigLimits;
+import dev.muster.config.Outcome;
+import dev.muster.config.Segments;
+import dev.muster.config.history.Releases;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.Publication;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.core.Bytes;
+import dev.muster.core.Change;
+import dev.muster.core.Limits;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
+/**
+ * Proposed changes to several items, reviewed and then published together. Stored at {@code
+ * /muster/change-requests/{namespace}/r{number}}, with one child node per item.
+ *
+ * <p>Whether it can be published depends on the current state: see {@link ChangeRequests#fault}.
+ *
+ * @param version incremented by each edit and rebase
+ * @param makers the identities that created or edited it
+ * @param publication the author and message for its releases
+ * @param approvals the time of each reviewer's approval of this version
+ * @param atMillis the scheduled publication time; 0 if not scheduled
+ * @param ended null while it is open
+ * @param missed why the scheduled publication failed; otherwise empty
+ */
+public record ChangeRequest(
+    long number,
+    long version,
+    SortedSet<String> makers,
+    Publication publication,
+    SortedMap<String, Long> approvals,
+    long atMillis,
+    @Nullable End ended,
+    String missed,
+    Node node) {
+  /** The root of the requests of all namespaces. */
+  public static final Path ALL = Path.of("/muster/change-requests");
+
+  private static final String PREFIX = "r";
+  private static final String VERSION = "version";
+  private static final String MADE_BY = "made-by.";
+  private static final String APPROVAL = "approval.";
+  private static final String AT = "at";
+  private static final String ENDED = "ended";
+  private static final String REJECTED = "rejected";
+  private static final String MISSED = "missed";
+  private static final String BASE = "base";
+  private static final String DELETE = "delete";
+
+  /** How a request was closed. */
+  public enum End {
+    PUBLISHED,
+    REJECTED,
+    WITHDRAWN;
+
+    public String text() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * The proposed change to one item.
+   *
+   * @param content null for a deletion, and after the request is closed
+   * @param base the item's revision that the change is based on; 0 for a new item
+   * @param plan the rollout to start; null to publish to all clients at once
+   */
+  public record Item(
+      String name,
+      boolean isDeletion,
+      @Nullable Content content,
+      ItemMetadata metadata,
+      long base,
+      @Nullable RolloutPlan plan) {
+
+    PSortedMap<String, String> attributes() {
+      PSortedMap<String, String> based = TreePMap.singleton(BASE, Long.toString(base));
+      if (isDeletion) {
+        return based.plus(DELETE, "true");
+      }
+      PSortedMap<String, String> all =
+          content == null ? based : metadata.in(based.plus(Configs.CONTENT_TYPE, content.type()));
+      return plan == null ? all : plan.in(all);
+    }
+
+    /**
+     * Returns this change based on the current item. A rollout adopts the item's metadata.
+     *
+     * @param present null if the item does not exist
+     */
+    Item rebased(@Nullable Node present) {
+      ItemMetadata now = present == null ? metadata : ItemMetadata.of(present.attributes());
+      return new Item(
+          name,
+          isDeletion,
+          content,
+          plan != null && now.isSecret() == metadata.isSecret() ? now : metadata,
+          present == null ? 0 : present.stat().modifiedRevision(),
+          plan);
+    }
+
+    /** Returns this change without its content and metadata. */
+    private Item ended() {
+      return new Item(name, isDeletion, null, ItemMetadata.NONE, base, plan);
+    }
+
+    private static Item of(String segment, Node node) {
+      PSortedMap<String, String> attributes = node.attributes();
+      return new Item(
+          Segments.name(segment),
+          attributes.containsKey(DELETE),
+          attributes.containsKey(Configs.CONTENT_TYPE) ? Content.of(node) : null,
+          ItemMetadata.of(attributes),
+          Long.parseLong(attributes.getOrDefault(BASE, "0")),
+          RolloutPlan.find(attributes));
+    }
+
+    /** Whether the item has changed or become secret, so that the request needs a rebase. */
+    public boolean moved(State state, String namespace) {
+      return Configs.revision(state, Configs.path(namespace, name)) != base
+          || becameSecret(state, namespace);
+    }
+
+    /** Whether the content is stored in plain text although the item is now secret. */
+    public boolean becameSecret(State state, String namespace) {
+      return content != null && !content.isSealed() && Releases.wasSecret(state, namespace, name);
+    }
+  }
+
+  public ChangeRequest {
+    makers = Collections.unmodifiableSortedSet(new TreeSet<>(makers));
+    approvals = Collections.unmodifiableSortedMap(new TreeMap<>(approvals));
+  }
+
+  // ---- paths
+
+  /** The path of a namespace's requests. */
+  public static Path of(String namespace) {
+    return ALL.child(namespace);
+  }
+
+  /** The path of one request. */
+  public static Path of(String namespace, long number) {
+    return of(namespace).child(name(number));
+  }
+
+  /** The node name, padded so that names sort by number. */
+  static String name(long number) {
+    return PREFIX + String.format(Locale.ROOT, "%010d", number);
+  }
+
+  // ---- reading
+
+  /** Returns the request, or null if it does not exist or has expired. */
+  public static @Nullable ChangeRequest find(State state, String namespace, long number) {
+    Node node = state.tree().find(of(namespace, number));
+    return node == null ? null : read(name(number), node);
+  }
+
+  /** Whether a tree node holds the plain text of a requested item that has become secret. */
+  public static boolean holdsSecret(State state, Path path, Node node) {
+    return path.depth() == ALL.depth() + 3
+        && path.isAtOrUnder(ALL)
+        && Item.of(path.name(), node).becameSecret(state, path.segment(ALL.depth()));
+  }
+
+  /** Decodes a request from its node. */
+  public static ChangeRequest read(String name, Node node) {
+    PSortedMap<String, String> attributes = node.attributes();
+    SortedMap<String, Long> approvals = new TreeMap<>();
+    for (Map.Entry<String, String> each : attributes.tailMap(APPROVAL).entrySet()) {
+      if (each.getKey().startsWith(APPROVAL)) {
+        approvals.put(each.getKey().substring(APPROVAL.length()), Long.valueOf(each.getValue()));
+      }
+    }
+    SortedSet<String> makers = new TreeSet<>();
+    for (String each : attributes.tailMap(MADE_BY).keySet()) {
+      if (each.startsWith(MADE_BY)) {
+        makers.add(each.substring(MADE_BY.length()));
+      }
+    }
+    String ended = attributes.containsKey(REJECTED) ? REJECTED : attributes.get(ENDED);
+    return new ChangeRequest(
+        Long.parseLong(name.substring(PREFIX.length())),
+        Long.parseLong(attributes.getOrDefault(VERSION, "1")),
+        makers,
+        Releases.publication(node),
+        approvals,
+        Long.parseLong(attributes.getOrDefault(AT, "0")),
+        ended == null ? null : End.valueOf(ended.toUpperCase(Locale.ROOT)),
+        attributes.getOrDefault(MISSED, ""),
+        node);
+  }
+
+  /** Returns the changes, sorted by item name. */
+  public List<Item> items() {
+    List<Item> items = new ArrayList<>(node.children().size());
+    node.children().forEach((segment, child) -> items.add(Item.of(segment, child)));
+    return items;
+  }
+
+  /** Returns the comments, oldest first. */
+  public List<ReviewComment> comments() {
+    return ReviewComment.readAll(node);
+  }
+
+  /** {@code open}, {@code scheduled}, {@code published}, {@code rejected} or {@code withdrawn}. */
+  public String state() {
+    return ended != null ? ended.text() : atMillis == 0 ? "open" : "scheduled";
+  }
+
+  /** The error for a caller that expected another version. */
+  public Outcome.Refused versionConflict(long seen) {
+    return new Outcome.Refused(
+        Outcome.Reason.REQUEST_CHANGED,
+        "Change request %d is now at version %d, not %d. Review it again."
+            .formatted(number, version, seen),
+        version);
+  }
+
+  // ---- state transitions
+
+  /** The attributes of a new version, without approvals. */
+  static PSortedMap<String, String> made(
+      long version, Set<String> makers, Publication publication) {
+    Limits.atMost(
+        "request.message",
+        Bytes.utf8(publication.message()).length(),
+        ConfigLimits.REQUEST_MESSAGE_BYTES_MAX,
+        "bytes");
+    PSortedMap<String, String> attributes =
+        Releases.with(TreePMap.singleton(VERSION, Long.toString(version)), publication);
+    for (String maker : makers) {
+      attributes = attributes.plus(MADE_BY + maker, "");
+    }
+    return attributes;
+  }
+
+  /** The attributes of the next version. Earlier editors stay, since their changes may remain. */
+  PSortedMap<String, String> revised(String by, Publication publication) {
+    Set<String> all = new TreeSet<>(makers);
+    all.add(by);
+    return made(version + 1, all, publication);
+  }
+
+  PSortedMap<String, String> approved(String by, long millis) {
+    return node.attributes().plus(APPROVAL + by, Long.toString(millis));
+  }
+
+  PSortedMap<String, String> unapproved(String by) {
+    return node.attributes().minus(APPROVAL + by);
+  }
+
+  PSortedMap<String, String> scheduled(long millis) {
+    return node.attributes().minus(MISSED).plus(AT, Long.toString(millis));
+  }
+
+  PSortedMap<String, String> missed(String why) {
+    return node.attributes().minus(AT).plus(MISSED, why);
+  }
+
+  /** The changes that close the request and drop its contents to free the quota. */
+  List<Change> ended(String namespace, End how) {
+    Path path = of(namespace, number);
+    List<Change> changes = new ArrayList<>();
+    for (Item item : items()) {
+      if (item.content != null) {
+        changes.add(
+            new Change.Put(
+                path.child(Segments.of(item.name)), Bytes.EMPTY, item.ended().attributes()));
+      }
+    }
+    // Older members cannot parse "rejected". They read the request as withdrawn, and so never
+    // publish it.
+    Map<String, String> end =
+        how == End.REJECTED
+            ? Map.of(ENDED, End.WITHDRAWN.text(), REJECTED, "")
+            : Map.of(ENDED, how.text());
+    changes.add(
+        new Change.SetAttributes(path, node.attributes().minus(AT).minus(MISSED).plusAll(end)));
+    return changes;
+  }
+}

@@ -1,0 +1,150 @@
+package dev.muster.config.review;
+
+import dev.muster.config.ConfigLimits;
+import dev.muster.config.Outcome;
+import dev.muster.config.Quota;
+import dev.muster.config.Writes;
+import dev.muster.config.review.ChangeRequest.End;
+import dev.muster.config.review.ChangeRequests.Actor;
+import dev.muster.core.Bytes;
+import dev.muster.core.Change;
+import dev.muster.core.Guard;
+import dev.muster.core.Limits;
+import dev.muster.core.Path;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+
+/** Approves, rejects and comments on open change requests. */
+@Singleton
+public class ChangeReviews {
+  private final ChangeRequests requests;
+
+  ChangeReviews(ChangeRequests requests) {
+    this.requests = requests;
+  }
+
+  /** Approves a version. Fails if it is not the current one or the actor edited the request. */
+  public CompletableFuture<Outcome> approve(
+      String namespace, long number, long version, Actor actor, String message) {
+    return requests.change(
+        namespace,
+        number,
+        actor,
+        (state, request) -> {
+          Outcome.Refused refused = checkReviewer(request, version, actor, "approve");
+          if (refused != null) {
+            return new Writes.Decision.Answer(refused);
+          }
+          if (!request.approvals().containsKey(actor.name())) {
+            Limits.atMost(
+                "request.approvals",
+                request.approvals().size() + 1L,
+                ConfigLimits.APPROVALS_MAX,
+                "approvals");
+          }
+          ReviewComment comment = newComment(request, actor, "approve", message);
+          return setApprovals(
+              namespace, request, request.approved(actor.name(), comment.atMillis()), comment);
+        });
+  }
+
+  /** Withdraws the actor's own approval. Fails if there is none. */
+  public CompletableFuture<Outcome> unapprove(
+      String namespace, long number, Actor actor, String message) {
+    return requests.change(
+        namespace,
+        number,
+        actor,
+        (state, request) ->
+            request.approvals().containsKey(actor.name())
+                ? setApprovals(
+                    namespace,
+                    request,
+                    request.unapproved(actor.name()),
+                    newComment(request, actor, "unapprove", message))
+                : Writes.refuse(
+                    Outcome.Reason.INAPPLICABLE_CHANGE,
+                    "'%s' has not approved version %d of change request %d."
+                        .formatted(actor.name(), request.version(), number)));
+  }
+
+  /** Closes a request without publishing it. Fails in the same cases as {@link #approve}. */
+  public CompletableFuture<Outcome> reject(
+      String namespace, long number, long version, Actor actor, String reason) {
+    return requests.change(
+        namespace,
+        number,
+        actor,
+        (state, request) -> {
+          Outcome.Refused refused = checkReviewer(request, version, actor, "reject");
+          if (refused != null) {
+            return new Writes.Decision.Answer(refused);
+          }
+          List<Change> changes = new ArrayList<>(request.ended(namespace, End.REJECTED));
+          changes.add(
+              new Change.SetData(
+                  ChangeRequest.of(namespace, number),
+                  newComment(request, actor, "reject", reason).appendedTo(request.node())));
+          return ChangeRequests.submit(
+              number, List.of(ChangeRequests.unchanged(namespace, request)), changes);
+        });
+  }
+
+  /** Adds a comment. Fails if the request's comments or the namespace's quota are full. */
+  public CompletableFuture<Outcome> comment(
+      String namespace, long number, Actor actor, String message) {
+    return requests.change(
+        namespace,
+        number,
+        actor,
+        (state, request) -> {
+          Bytes all = newComment(request, actor, "comment", message).appendedTo(request.node());
+          Limits.atMost("request.comments", all.length(), ReviewComment.TOTAL_BYTES_MAX, "bytes");
+          List<Guard> guards = new ArrayList<>();
+          guards.add(ChangeRequests.unchanged(namespace, request));
+          Outcome.Refused full = Quota.demandRoom(state, namespace, 0, guards);
+          Change append = new Change.SetData(ChangeRequest.of(namespace, number), all);
+          return full == null
+              ? ChangeRequests.submit(number, guards, List.of(append))
+              : new Writes.Decision.Answer(full);
+        });
+  }
+
+  private static Outcome.@Nullable Refused checkReviewer(
+      ChangeRequest request, long version, Actor actor, String action) {
+    if (request.version() != version) {
+      return request.versionConflict(version);
+    }
+    return request.makers().contains(actor.name())
+        ? new Outcome.Refused(
+            Outcome.Reason.OWN_REQUEST,
+            "You cannot %s a change request that you created or edited.".formatted(action))
+        : null;
+  }
+
+  /** Drops a comment that does not fit, so that a flood of comments cannot block a reviewer. */
+  private static Writes.Decision setApprovals(
+      String namespace,
+      ChangeRequest request,
+      PSortedMap<String, String> attributes,
+      ReviewComment comment) {
+    Path path = ChangeRequest.of(namespace, request.number());
+    Bytes all = comment.appendedTo(request.node());
+    Change change =
+        comment.message().isBlank() || all.length() > ReviewComment.TOTAL_BYTES_MAX
+            ? new Change.SetAttributes(path, attributes)
+            : new Change.Put(path, all, attributes);
+    return ChangeRequests.submit(
+        request.number(), List.of(ChangeRequests.unchanged(namespace, request)), List.of(change));
+  }
+
+  private static ReviewComment newComment(
+      ChangeRequest request, Actor actor, String action, String message) {
+    return new ReviewComment(
+        actor.name(), System.currentTimeMillis(), request.version(), action, message);
+  }
+}

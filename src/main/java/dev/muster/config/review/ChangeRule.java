@@ -1,0 +1,250 @@
+package dev.muster.config.review;
+
+import dev.muster.config.ConfigLimits;
+import dev.muster.config.InvalidMetadataException;
+import dev.muster.config.Namespaces;
+import dev.muster.config.Outcome;
+import dev.muster.config.Writes;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.core.Bytes;
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.core.Guard;
+import dev.muster.core.Limits;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.PlainText;
+import dev.muster.core.State;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+
+/**
+ * A namespace's required approvals and freeze windows, stored as attributes of its node. {@link
+ * Writes} enforces them on every transaction, based on the paths that it changes.
+ *
+ * @param approvals how many a {@link ChangeRequest} needs; 0 allows direct publishing
+ */
+public record ChangeRule(int approvals, List<Freeze> freezes) {
+  private static final String APPROVALS = "approvals";
+  private static final String FREEZE = "freeze.";
+
+  public ChangeRule {
+    freezes = List.copyOf(freezes);
+  }
+
+  /**
+   * A period during which items cannot change.
+   *
+   * @param untilMillis exclusive
+   */
+  public record Freeze(long fromMillis, long untilMillis, String reason) {
+
+    /**
+     * Validates and returns this freeze.
+     *
+     * @throws InvalidMetadataException if the period is empty or the reason has control characters
+     */
+    Freeze checked() {
+      if (untilMillis <= fromMillis) {
+        throw new InvalidMetadataException("freezes", "a freeze must end after it starts");
+      }
+      PlainText.firstFault(reason)
+          .ifPresent(
+              fault -> {
+                throw new InvalidMetadataException("freezes", PlainText.describe(reason, fault));
+              });
+      Limits.atMost(
+          "freeze.reason",
+          Bytes.utf8(reason).length(),
+          ConfigLimits.FREEZE_REASON_BYTES_MAX,
+          "bytes");
+      return this;
+    }
+
+    private String line() {
+      return fromMillis + " " + untilMillis + " " + reason;
+    }
+
+    private static Freeze ofLine(String line) {
+      String[] parts = line.split(" ", 3);
+      return new Freeze(Long.parseLong(parts[0]), Long.parseLong(parts[1]), parts[2]);
+    }
+  }
+
+  /** An update of the rule. Null fields keep their value. */
+  public record Wish(@Nullable Integer approvals, @Nullable List<Freeze> freezes) {
+    public static final Wish NONE = new Wish(null, null);
+
+    public Wish {
+      if (approvals != null) {
+        Limits.between(
+            "namespace.approvals", approvals, 0, ConfigLimits.APPROVALS_MAX, "approvals");
+      }
+      if (freezes != null) {
+        Limits.atMost("namespace.freezes", freezes.size(), ConfigLimits.FREEZES_MAX, "windows");
+        freezes = freezes.stream().map(Freeze::checked).toList();
+      }
+    }
+
+    /** Adds the updated rule to {@code attributes}, taking unset fields from {@code before}. */
+    public PSortedMap<String, String> in(
+        PSortedMap<String, String> attributes, PSortedMap<String, String> before) {
+      PSortedMap<String, String> all = attributes;
+      String count = approvals == null ? before.get(APPROVALS) : approvals.toString();
+      if (count != null && !count.equals("0")) {
+        all = all.plus(APPROVALS, count);
+      }
+      List<Freeze> windows = freezes == null ? freezesIn(before) : freezes;
+      for (int i = 0; i < windows.size(); i++) {
+        all = all.plus(FREEZE + (char) ('a' + i), windows.get(i).line());
+      }
+      return all;
+    }
+  }
+
+  /** Reads the rule from a namespace's node. */
+  public static ChangeRule of(Node namespace) {
+    PSortedMap<String, String> attributes = namespace.attributes();
+    return new ChangeRule(
+        Integer.parseInt(attributes.getOrDefault(APPROVALS, "0")), freezesIn(attributes));
+  }
+
+  private static List<Freeze> freezesIn(PSortedMap<String, String> attributes) {
+    List<Freeze> freezes = new ArrayList<>();
+    for (Map.Entry<String, String> each : attributes.tailMap(FREEZE).entrySet()) {
+      if (!each.getKey().startsWith(FREEZE)) {
+        break;
+      }
+      freezes.add(Freeze.ofLine(each.getValue()));
+    }
+    return freezes;
+  }
+
+  /** Returns the error for a write at that time, or null if the namespace is not frozen then. */
+  Outcome.@Nullable Refused frozen(String namespace, long millis) {
+    for (Freeze freeze : freezes) {
+      if (freeze.fromMillis <= millis && millis < freeze.untilMillis) {
+        String until = Instant.ofEpochMilli(freeze.untilMillis).toString();
+        return new Outcome.Refused(
+            Outcome.Reason.FROZEN,
+            "Namespace '%s' is frozen until %s: %s.".formatted(namespace, until, freeze.reason)
+                + " An administrator can force-publish an urgent change request.",
+            -1,
+            Map.of("until", until, "reason", freeze.reason));
+      }
+    }
+    return null;
+  }
+
+  // ---- enforcement
+
+  /** How a write was authorized. */
+  public enum Backing {
+    /** A direct write. */
+    NONE,
+    /** A change request with the required approvals. */
+    APPROVED,
+    /** An approved change request that an administrator publishes despite a freeze. */
+    FORCED
+  }
+
+  /** Rejects a write that violates a rule, and guards any other against a change of the rule. */
+  public static Writes.Decision enforce(State state, Writes.Decision decision) {
+    if (!(decision instanceof Writes.Decision.Submit submit)) {
+      return decision;
+    }
+    Set<String> namespaces = changed(state, submit.command().changes());
+    if (namespaces.isEmpty()) {
+      return decision;
+    }
+    List<Guard> guards = new ArrayList<>(submit.command().guards());
+    for (String namespace : namespaces) {
+      Outcome.Refused refused = refusal(state, namespace, submit.backing());
+      if (refused != null) {
+        return new Writes.Decision.Answer(refused);
+      }
+      guards.add(unchanged(state, namespace));
+    }
+    return new Writes.Decision.Submit(
+        new Command.Transact(guards, submit.command().changes()),
+        submit.outcome(),
+        submit.backing());
+  }
+
+  /** Returns the error that a direct write would get now, or null if it is allowed. */
+  public static Outcome.@Nullable Refused refusal(State state, String namespace) {
+    return refusal(state, namespace, Backing.NONE);
+  }
+
+  /** Returns the error that the next step of a rollout would get, or null if it is allowed. */
+  public static Outcome.@Nullable Refused refusal(State state, String namespace, RolloutPlan plan) {
+    return refusal(state, namespace, backing(state, namespace, plan));
+  }
+
+  private static Outcome.@Nullable Refused refusal(State state, String namespace, Backing backing) {
+    Node node = Namespaces.find(state, namespace); // absent while it is being created
+    return node == null ? null : of(node).refusal(namespace, backing);
+  }
+
+  /** A rollout's steps count as approved while it has as many approvals as the rule requires. */
+  public static Backing backing(State state, String namespace, RolloutPlan plan) {
+    Node node = Namespaces.find(state, namespace);
+    return node != null && plan.approvals() >= of(node).approvals()
+        ? Backing.APPROVED
+        : Backing.NONE;
+  }
+
+  private Outcome.@Nullable Refused refusal(String namespace, Backing backing) {
+    if (approvals > 0 && backing == Backing.NONE) {
+      return new Outcome.Refused(
+          Outcome.Reason.REVIEW_NEEDED,
+          ("Changes in namespace '%s' need %d approval%s. Create a change request, or ask a"
+                  + " namespace administrator to set 'approvals' to 0.")
+              .formatted(namespace, approvals, approvals == 1 ? "" : "s"),
+          -1,
+          Map.of("approvals", approvals));
+    }
+    return backing == Backing.FORCED ? null : frozen(namespace, System.currentTimeMillis());
+  }
+
+  /** Whether the change only pauses, halts or aborts a rollout. */
+  private static boolean holdsBack(State state, Change change) {
+    if (!(change instanceof Change.SetAttributes set)) {
+      return change instanceof Change.DeleteSubtree;
+    }
+    RolloutPlan plan = RolloutPlan.of(set.attributes());
+    Node present = state.tree().find(set.path());
+    RolloutPlan before = present == null ? null : RolloutPlan.find(present.attributes());
+    return plan.pace() == RolloutPlan.Pace.HALTED || (before != null && plan.isPauseOf(before));
+  }
+
+  /** Guards against a change of the namespace's rule. */
+  public static Guard unchanged(State state, String namespace) {
+    Path path = Namespaces.path(namespace);
+    Node node = state.tree().find(path);
+    return node == null
+        ? new Guard.Absent(path)
+        : new Guard.Modified(path, node.stat().modifiedRevision());
+  }
+
+  /** The namespaces whose items a transaction changes, for all clients or for some. */
+  private static Set<String> changed(State state, List<Change> changes) {
+    Set<String> namespaces = new TreeSet<>();
+    for (Change change : changes) {
+      Path path = change.path();
+      if (path.depth() > 1 && path.isAtOrUnder(Namespaces.CONFIG)) {
+        namespaces.add(path.segment(1));
+      } else if (path.depth() > 3 && Rollouts.isAt(path) && !holdsBack(state, change)) {
+        namespaces.add(path.segment(2));
+      }
+    }
+    return namespaces;
+  }
+}

@@ -1,0 +1,160 @@
+package dev.muster.config.rollout;
+
+import dev.muster.config.ConfigLimits;
+import dev.muster.core.Bytes;
+import dev.muster.core.Limits;
+import dev.muster.selector.AddressRange;
+import dev.muster.selector.Labels;
+import dev.muster.selector.Selector;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+
+/**
+ * Who is given a content before all others are: whoever is named, by the client's name or by its
+ * address, and a share of those whom a selector picks by their labels. Immutable.
+ *
+ * @param percent of those picked, 0 to 100
+ */
+public record Audience(
+    int percent, Selector where, SortedSet<String> clients, List<AddressRange> addresses) {
+  private static final String PERCENT = "percent";
+  private static final String WHERE = "where";
+  private static final String CLIENTS = "clients";
+  private static final String ADDRESSES = "addresses";
+
+  private static final int ALL = 100;
+
+  public Audience {
+    Limits.between("rollout.percent", percent, 0, ALL, "percent");
+    clients = Collections.unmodifiableSortedSet(new TreeSet<>(clients));
+    addresses = List.copyOf(addresses);
+    Limits.atMost("rollout.where", where.toString().length(), Selector.LENGTH_MAX, "characters");
+    atMost("rollout.clients", String.join(",", clients));
+    atMost("rollout.addresses", joined(addresses));
+  }
+
+  private static void atMost(String limit, String text) {
+    Limits.atMost(limit, Bytes.utf8(text).length(), ConfigLimits.ROLLOUT_NAMES_BYTES_MAX, "bytes");
+  }
+
+  private static String joined(List<AddressRange> addresses) {
+    return addresses.stream().map(AddressRange::toString).collect(Collectors.joining(","));
+  }
+
+  /** With another share. */
+  public Audience with(int newPercent) {
+    return new Audience(newPercent, where, clients, addresses);
+  }
+
+  /**
+   * Somebody who asks for an item.
+   *
+   * @param client the name that it gives itself, the same after each start; absent for none
+   * @param address in numbers, or empty if it has none
+   * @param labels that it says of itself
+   */
+  public record Recipient(@Nullable String client, String address, Map<String, String> labels) {
+    /** Nothing is known of. */
+    public static final Recipient ANYBODY = new Recipient(null, "", Map.of());
+
+    /** Returns whether it sends a name or labels, unlike an operator's browser or script. */
+    public boolean isIdentified() {
+      return client != null || !labels.isEmpty();
+    }
+  }
+
+  /**
+   * Whether somebody is one of them.
+   *
+   * @param why for people
+   */
+  public record Verdict(boolean isIn, String why) {}
+
+  /**
+   * Judges.
+   *
+   * @param seed of the rollout: a client has another place in each, and keeps it in that
+   */
+  public Verdict judge(Recipient asker, long seed) {
+    String client = asker.client;
+    if (client != null && clients.contains(client)) {
+      return new Verdict(true, "The client is targeted by name.");
+    }
+    for (AddressRange range : addresses) {
+      if (contains(range, asker.address)) {
+        return new Verdict(
+            true, "The client's address " + asker.address + " is in the range " + range + ".");
+      }
+    }
+    if (percent == 0) {
+      return new Verdict(false, "The client is not targeted by name or address.");
+    }
+    if (!where.matches(Labels.of(asker.labels))) {
+      return new Verdict(false, "The client's labels do not match the selector '" + where + "'.");
+    }
+    if (percent == ALL) {
+      return new Verdict(true, "The rollout includes all matching clients.");
+    }
+    if (client == null) {
+      return new Verdict(
+          false, "The client sent no name, so a percentage rollout cannot include it.");
+    }
+    int place = place(client, seed);
+    return new Verdict(
+        place < percent,
+        "The client is in bucket %d (0 to 99). The rollout includes buckets below %d."
+            .formatted(place, percent));
+  }
+
+  private static boolean contains(AddressRange range, String address) {
+    try {
+      return range.contains(AddressRange.literal(address));
+    } catch (UnknownHostException noAddress) {
+      return false;
+    }
+  }
+
+  /** From 0 to 99: a larger share has all those of a smaller one, whoever asks whichever node. */
+  private static int place(String client, long seed) {
+    try {
+      byte[] hash =
+          MessageDigest.getInstance("SHA-256").digest(Bytes.utf8(seed + " " + client).array());
+      return (int) Long.remainderUnsigned(ByteBuffer.wrap(hash).getLong(), ALL);
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException(impossible); // every Java platform has it
+    }
+  }
+
+  // ---- as attributes
+
+  static Audience of(PSortedMap<String, String> attributes) {
+    return new Audience(
+        Integer.parseInt(attributes.getOrDefault(PERCENT, "0")),
+        Selector.parse(attributes.getOrDefault(WHERE, "")),
+        new TreeSet<>(split(attributes.getOrDefault(CLIENTS, ""))),
+        split(attributes.getOrDefault(ADDRESSES, "")).stream().map(AddressRange::parse).toList());
+  }
+
+  private static List<String> split(String text) {
+    return text.isEmpty() ? List.of() : Arrays.asList(text.split(",", -1));
+  }
+
+  PSortedMap<String, String> in(PSortedMap<String, String> attributes) {
+    return attributes
+        .plus(PERCENT, Integer.toString(percent))
+        .plus(WHERE, where.toString())
+        .plus(CLIENTS, String.join(",", clients))
+        .plus(ADDRESSES, joined(addresses));
+  }
+}

@@ -1,0 +1,150 @@
+package dev.muster.config.rollout;
+
+import dev.muster.config.item.Configs;
+import dev.muster.core.Event;
+import dev.muster.core.Node;
+import dev.muster.core.State;
+import dev.muster.ledger.Feed;
+import dev.muster.ledger.Ledger;
+import dev.muster.watch.Changes;
+import dev.muster.watch.Scope;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+/**
+ * Adds one client's canaries to a feed of item changes. When the client enters a rollout, it gets
+ * an event with the rollout's path and content; when it leaves, an event with the published item.
+ *
+ * <p>These events are derived from the current state and carry the reader's own revision, so they
+ * never move it past an item change. They precede each batch of item changes, so a reader that
+ * resumes may see one again but never misses one.
+ */
+public final class CanaryFeed implements Feed {
+  /** The client may or may not have a canary from an earlier connection. */
+  private static final long UNKNOWN = -1;
+
+  private final Ledger ledger;
+  private final Feed items;
+  private final String namespace;
+  private final Predicate<String> isWatched;
+  private final Audience.Recipient asker;
+
+  /** The revision of each canary that the client has, by item. */
+  private final Map<String, Long> sent = new HashMap<>();
+
+  /** How far the rollout changes before this connection have been read; negative when done. */
+  private long replayed;
+
+  private long reconciled;
+
+  /**
+   * Creates the feed of one connection.
+   *
+   * @param resumeFrom the revision that the client has seen; negative if it starts now
+   */
+  public CanaryFeed(
+      Ledger ledger,
+      Feed items,
+      String namespace,
+      Predicate<String> isWatched,
+      Audience.Recipient asker,
+      long resumeFrom) {
+    this.ledger = ledger;
+    this.items = items;
+    this.namespace = namespace;
+    this.isWatched = isWatched;
+    this.asker = asker;
+    this.replayed = resumeFrom;
+  }
+
+  @Override
+  public synchronized boolean isCurrent(State state, long revision) {
+    return items.isCurrent(state, revision)
+        && Rollouts.lastChanged(state, namespace) <= Math.max(revision, reconciled);
+  }
+
+  @Override
+  public synchronized CompletableFuture<Changes> changes(long after) {
+    State state = ledger.local();
+    if (replayed >= 0 && Rollouts.lastChanged(state, namespace) > replayed) {
+      return rolloutChanges(replayed).thenApply(missed -> replay(missed, after));
+    }
+    replayed = -1;
+    List<Event> due = reconcile(state, after);
+    if (!due.isEmpty()) {
+      return CompletableFuture.completedFuture(new Changes.Batch(after, due));
+    }
+    reconciled = state.revision();
+    CompletableFuture<Changes> ofItems = items.changes(after);
+    CompletableFuture<Changes> ofRollouts = rolloutChanges(reconciled);
+    CompletableFuture<Changes> next =
+        ofItems.applyToEither(
+            ofRollouts.<Changes>thenApply(any -> new Changes.Batch(after, List.of())),
+            changes -> merge(changes, after));
+    var unused =
+        next.whenComplete(
+            (changes, failure) -> {
+              ofItems.cancel(false);
+              ofRollouts.cancel(false);
+            });
+    return next;
+  }
+
+  private CompletableFuture<Changes> rolloutChanges(long after) {
+    return ledger.changes(Scope.SUBTREE, Rollouts.of(namespace), after);
+  }
+
+  private synchronized Changes replay(Changes missed, long after) {
+    if (!(missed instanceof Changes.Batch batch)) {
+      return missed;
+    }
+    batch.events().stream()
+        .map(event -> Rollouts.item(event.path()))
+        .filter(item -> !item.isEmpty() && isWatched.test(item))
+        .forEach(item -> sent.put(item, UNKNOWN));
+    replayed = batch.upTo();
+    return new Changes.Batch(after, List.of());
+  }
+
+  private synchronized Changes merge(Changes changes, long after) {
+    if (!(changes instanceof Changes.Batch batch)) {
+      return changes;
+    }
+    List<Event> events = reconcile(ledger.local(), after);
+    for (Event event : batch.events()) {
+      events.add(event);
+      sent.remove(Configs.name(event.path()));
+    }
+    return new Changes.Batch(batch.upTo(), events);
+  }
+
+  /** Returns an event for each item whose canary differs from the one that the client has. */
+  private List<Event> reconcile(State state, long after) {
+    Set<String> names = new TreeSet<>(sent.keySet());
+    Rollouts.page(state, namespace, "", Integer.MAX_VALUE).rollouts().stream()
+        .map(Rollout::item)
+        .filter(isWatched)
+        .forEach(names::add);
+    List<Event> events = new ArrayList<>();
+    for (String name : names) {
+      Node item = Configs.find(state, namespace, name);
+      if (item == null || item.stat().modifiedRevision() > after) {
+        continue; // the item's own event comes first
+      }
+      Node shown = Rollouts.shown(state, namespace, name, item, asker);
+      Long revision = shown.stat().modifiedRevision();
+      if (shown == item && sent.remove(name) != null) {
+        events.add(new Event(after, Event.Type.DATA_CHANGED, Configs.path(namespace, name), item));
+      } else if (shown != item && !revision.equals(sent.put(name, revision))) {
+        events.add(new Event(after, Event.Type.DATA_CHANGED, Rollouts.of(namespace, name), shown));
+      }
+    }
+    return events;
+  }
+}

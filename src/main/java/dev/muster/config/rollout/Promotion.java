@@ -1,0 +1,83 @@
+package dev.muster.config.rollout;
+
+import dev.muster.config.Outcome;
+import dev.muster.config.Precondition;
+import dev.muster.config.Writes;
+import dev.muster.config.history.Releases;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.Edit;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.config.review.ChangeRule.Backing;
+import dev.muster.core.Change;
+import dev.muster.core.Guard;
+import dev.muster.core.Node;
+import dev.muster.core.State;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Has an item hold the content of its rollout.
+ *
+ * @param precondition of the rollout
+ * @param last absent if somebody asks for it
+ */
+record Promotion(String namespace, String item, Precondition precondition, @Nullable LastStep last)
+    implements Edit {
+
+  /**
+   * What a rollout does by itself in the end: if it cannot, this is not tried again.
+   *
+   * @param guards what has to hold besides
+   * @param changes what happens besides
+   */
+  record LastStep(RolloutPlan plan, List<Guard> guards, List<Change> changes) {}
+
+  @Override
+  public Result of(State state, @Nullable Node present) {
+    Rollout rollout = Rollouts.find(state, namespace, item);
+    if (present == null || rollout == null) {
+      return new Impossible(Rollouts.none(item));
+    }
+    Outcome.@Nullable Refused unmet = Rollouts.unmet(precondition, item, rollout);
+    return unmet != null
+        ? new Impossible(unmet)
+        : new Edition(
+            Content.of(rollout.content()),
+            ItemMetadata.of(present.attributes()),
+            Releases.Action.PUBLISHED,
+            0,
+            Check.SCHEMAS,
+            true);
+  }
+
+  @Override
+  public boolean dependsOnContent() {
+    return true; // it keeps its metadata
+  }
+
+  @Override
+  public boolean endsRollout() {
+    return true;
+  }
+
+  @Override
+  public List<Guard> guards() {
+    return last == null ? List.of() : last.guards;
+  }
+
+  @Override
+  public List<Change> changes() {
+    return last == null ? List.of() : last.changes;
+  }
+
+  @Override
+  public Backing backing(State state) {
+    return last == null ? Backing.NONE : ChangeRule.backing(state, namespace, last.plan);
+  }
+
+  @Override
+  public int attemptsMax() {
+    return last == null ? Writes.ATTEMPTS_MAX : 1;
+  }
+}

@@ -1,0 +1,121 @@
+package dev.muster.config.rollout;
+
+import dev.muster.config.ConfigLimits;
+import dev.muster.config.delivery.Deliveries;
+import dev.muster.core.Limits;
+import dev.muster.selector.Selector;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+
+/**
+ * Who is given a new content, and how that goes on by itself. Immutable.
+ *
+ * @param failuresMax how many clients may say that they could not apply it; one more halts it
+ * @param why it does not run, for people; empty for nothing to say
+ * @param approvals of the {@code ChangeRequest} that began it: they are of all its steps
+ */
+public record RolloutPlan(
+    Audience audience, RolloutSteps steps, int failuresMax, Pace pace, String why, int approvals) {
+  private static final String STEPS = "steps";
+  private static final String FAILURES = "failures";
+  private static final String PACE = "pace";
+  private static final String WHY = "why";
+  private static final String APPROVALS = "approvals";
+
+  /** How it goes. */
+  public enum Pace {
+    RUNNING,
+    /** Those who are given the new content keep it; no step follows. */
+    PAUSED,
+    /** Nobody is given the new content. */
+    HALTED;
+
+    public String text() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  public RolloutPlan {
+    Limits.between(
+        "rollout.failures", failuresMax, 0, ConfigLimits.ROLLOUT_FAILURES_MAX, "clients");
+  }
+
+  /** One that begins. */
+  public static RolloutPlan of(Audience audience, RolloutSteps steps, int failuresMax) {
+    return new RolloutPlan(audience, steps, failuresMax, Pace.RUNNING, "", 0);
+  }
+
+  /** One that begins with the first of its steps. */
+  public static RolloutPlan of(RolloutSteps steps, Selector where, int failuresMax) {
+    Integer first = steps.after(0);
+    Audience audience =
+        new Audience(first == null ? 0 : first, where, Collections.emptySortedSet(), List.of());
+    return of(audience, steps, failuresMax);
+  }
+
+  public RolloutPlan with(Audience other) {
+    return new RolloutPlan(other, steps, failuresMax, pace, why, approvals);
+  }
+
+  /**
+   * With another pace.
+   *
+   * @param reason is shortened
+   */
+  public RolloutPlan at(Pace other, String reason) {
+    String shortened = Deliveries.shortened(reason, ConfigLimits.ROLLOUT_WHY_CHARS_MAX);
+    return new RolloutPlan(audience, steps, failuresMax, other, shortened, approvals);
+  }
+
+  public RolloutPlan approvedBy(int count) {
+    return new RolloutPlan(audience, steps, failuresMax, pace, why, count);
+  }
+
+  /** This in place of another one: nobody has approved other clients or other steps. */
+  RolloutPlan insteadOf(RolloutPlan before) {
+    boolean isSame =
+        audience.equals(before.audience)
+            && steps.equals(before.steps)
+            && failuresMax == before.failuresMax;
+    return approvedBy(isSame ? before.approvals : 0);
+  }
+
+  /** Whether it only stops another one where that is. */
+  public boolean isPauseOf(RolloutPlan before) {
+    return pace == Pace.PAUSED
+        && before.pace != Pace.HALTED
+        && audience.equals(before.audience)
+        && steps.equals(before.steps)
+        && failuresMax == before.failuresMax
+        && approvals <= before.approvals;
+  }
+
+  /** The plan that there is among attributes; absent if there is none. */
+  public static @Nullable RolloutPlan find(PSortedMap<String, String> attributes) {
+    return attributes.containsKey(STEPS) ? of(attributes) : null;
+  }
+
+  public static RolloutPlan of(PSortedMap<String, String> attributes) {
+    return new RolloutPlan(
+        Audience.of(attributes),
+        RolloutSteps.parse(attributes.getOrDefault(STEPS, "")),
+        Integer.parseInt(attributes.getOrDefault(FAILURES, "0")),
+        Pace.valueOf(attributes.getOrDefault(PACE, Pace.RUNNING.name())),
+        attributes.getOrDefault(WHY, ""),
+        Integer.parseInt(attributes.getOrDefault(APPROVALS, "0")));
+  }
+
+  public PSortedMap<String, String> in(PSortedMap<String, String> attributes) {
+    PSortedMap<String, String> all =
+        audience
+            .in(attributes)
+            .plus(STEPS, steps.toString())
+            .plus(FAILURES, Integer.toString(failuresMax))
+            .plus(PACE, pace.name())
+            .plus(WHY, why);
+    return approvals == 0 ? all : all.plus(APPROVALS, Integer.toString(approvals));
+  }
+}

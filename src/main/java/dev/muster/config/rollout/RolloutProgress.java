@@ -1,0 +1,236 @@
+package dev.muster.config.rollout;
+
+import dev.muster.audit.Act;
+import dev.muster.audit.Attempt;
+import dev.muster.audit.Outbox;
+import dev.muster.config.Outcome;
+import dev.muster.config.Segments;
+import dev.muster.config.delivery.Deliveries;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.RolloutPlan.Pace;
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.core.Guard;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.Refusal;
+import dev.muster.core.Reply;
+import dev.muster.core.State;
+import dev.muster.duty.Duty;
+import dev.muster.duty.Tenure;
+import dev.muster.ledger.Ledger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.pcollections.TreePMap;
+
+/**
+ * Has rollouts go on by themselves: to the next share when its time has come, to all in the end,
+ * and to nobody as soon as more clients than allowed say that they could not apply the new content.
+ * Each step happens once, and only if nobody has changed the rollout meanwhile. Times are told by
+ * the clocks of the nodes: that of whoever wrote, and that of the leader.
+ */
+public final class RolloutProgress implements Duty {
+  static final int COMMANDS_UNDER_WAY_MAX = 64;
+
+  private final Ledger ledger;
+  private final Rollouts rollouts;
+  private final LongSupplier clockMillis;
+  private final Consumer<Attempt> journal;
+
+  /** Guarded by this: answers come on other threads. */
+  private final Set<Path> underWay = new HashSet<>();
+
+  private Tenure tenure = new Tenure(0);
+
+  /** When all were looked at, and nothing was to be done. */
+  private long seenRevision;
+
+  /** When something is to be done even if nobody writes. */
+  private long dueMillis;
+
+  /**
+   * @param clockMillis the clock that entries are stamped with
+   * @param journal is told of a step that the tree has no room to tell of
+   */
+  public RolloutProgress(Ledger ledger, LongSupplier clockMillis, Consumer<Attempt> journal) {
+    this.ledger = ledger;
+    this.rollouts = new Rollouts(ledger);
+    this.clockMillis = clockMillis;
+    this.journal = journal;
+  }
+
+  @Override
+  public synchronized void begin(Tenure newTenure) {
+    tenure = newTenure;
+    underWay.clear();
+    seenRevision = -1;
+  }
+
+  @Override
+  public synchronized void end() {
+    underWay.clear();
+  }
+
+  @Override
+  public synchronized void tick(long tenureMillis) {
+    State state = ledger.local();
+    Node all = state.tree().find(Rollouts.ALL);
+    long revision =
+        Math.max(
+            state.tree().subtreeRevision(Rollouts.ALL),
+            state.tree().subtreeRevision(Deliveries.ALL));
+    long now = clockMillis.getAsLong();
+    if (all == null || (revision == seenRevision && now < dueMillis)) {
+      return;
+    }
+    seenRevision = revision;
+    dueMillis = Long.MAX_VALUE;
+    for (Map.Entry<String, Node> namespace : all.children().entrySet()) {
+      for (String segment : namespace.getValue().children().keySet()) {
+        Rollout rollout = Rollouts.find(namespace.getValue(), Segments.name(segment));
+        if (rollout != null && rollout.plan().pace() != Pace.HALTED) {
+          look(state, namespace.getKey(), rollout, now);
+        }
+      }
+    }
+  }
+
+  private void look(State state, String namespace, Rollout rollout, long now) {
+    Path path = Rollouts.of(namespace, rollout.item());
+    if (underWay.contains(path)) {
+      return;
+    }
+    if (underWay.size() >= COMMANDS_UNDER_WAY_MAX) {
+      seenRevision = -1; // the next tick goes on
+      return;
+    }
+    List<Deliveries.DeliveryRecord> failures =
+        Deliveries.of(state, namespace, rollout.item(), rollout.revision()).stream()
+            .filter(word -> word.result() == Deliveries.Result.FAILED)
+            .toList();
+    Integer next = rollout.next();
+    Outcome.Refused forbidden =
+        next == null ? null : ChangeRule.refusal(state, namespace, rollout.plan());
+    if (failures.size() > rollout.plan().failuresMax()) {
+      String why =
+          "%d client(s) failed to apply the new content. %s: %s"
+              .formatted(failures.size(), failures.get(0).client(), failures.get(0).failure());
+      propose(
+          path,
+          change(List.of(tenure.fence()), namespace, rollout, rollout.plan().at(Pace.HALTED, why)));
+    } else if (next != null && now < rollout.dueMillis()) {
+      dueMillis = Math.min(dueMillis, rollout.dueMillis());
+    } else if (forbidden != null) {
+      propose(
+          path,
+          change(
+              List.of(tenure.fence()),
+              namespace,
+              rollout,
+              rollout.plan().at(Pace.PAUSED, forbidden.detail())));
+    } else if (next != null && next == RolloutSteps.PUBLISHED) {
+      propose(path, promote(tenure.fence(), namespace, rollout));
+    } else if (next != null) {
+      Audience more = rollout.plan().audience().with(next);
+      List<Guard> guards = List.of(tenure.fence(), ChangeRule.unchanged(state, namespace));
+      propose(path, change(guards, namespace, rollout, rollout.plan().with(more)));
+    }
+  }
+
+  private CompletableFuture<Reply> change(
+      List<Guard> fences, String namespace, Rollout rollout, RolloutPlan plan) {
+    List<Guard> guards = new ArrayList<>(fences);
+    guards.add(Rollouts.unchanged(namespace, rollout.item(), rollout));
+    Act act = act(namespace, rollout, deed(plan), facts(plan));
+    List<Change> changes = new ArrayList<>(Outbox.done(act));
+    changes.add(set(namespace, rollout, plan));
+    return ledger
+        .submit(new Command.Transact(guards, changes))
+        .thenCompose(
+            reply ->
+                reply instanceof Reply.Refused refused && refused.why() == Refusal.DATA_BUDGET
+                    ? changeWithoutRoom(
+                        guards, set(namespace, rollout, plan.at(plan.pace(), "")), act)
+                    : CompletableFuture.completedFuture(reply));
+  }
+
+  private static Change set(String namespace, Rollout rollout, RolloutPlan plan) {
+    return new Change.SetAttributes(
+        Rollouts.of(namespace, rollout.item()), plan.in(TreePMap.empty()));
+  }
+
+  /** It has to happen, though there is no room to say why. */
+  private CompletableFuture<Reply> changeWithoutRoom(List<Guard> guards, Change set, Act act) {
+    return ledger
+        .submit(new Command.Transact(guards, List.of(set)))
+        .thenApply(
+            reply -> {
+              if (reply instanceof Reply.Done) {
+                journal.accept(Attempt.byNode(act.action(), act.subject(), act.facts()));
+              }
+              return reply;
+            });
+  }
+
+  /** What cannot be published waits for somebody, with the reason. */
+  private CompletableFuture<?> promote(Guard fence, String namespace, Rollout rollout) {
+    Act act = act(namespace, rollout, "promote", Map.of());
+    return rollouts
+        .promote(namespace, rollout, fence, Outbox.done(act))
+        .thenCompose(
+            outcome ->
+                outcome instanceof Outcome.Refused refused
+                        && refused.reason() != Outcome.Reason.CONTENTION
+                    ? change(
+                        List.of(fence),
+                        namespace,
+                        rollout,
+                        rollout.plan().at(Pace.PAUSED, refused.detail()))
+                    : CompletableFuture.completedFuture(null));
+  }
+
+  private static String deed(RolloutPlan plan) {
+    return switch (plan.pace()) {
+      case HALTED -> "halt";
+      case PAUSED -> "pause";
+      case RUNNING -> "step";
+    };
+  }
+
+  private static Map<String, String> facts(RolloutPlan plan) {
+    Map<String, String> facts = new HashMap<>();
+    facts.put("percent", Integer.toString(plan.audience().percent()));
+    if (!plan.why().isEmpty()) {
+      facts.put("why", plan.why());
+    }
+    return facts;
+  }
+
+  /** For the audit trail: nobody asks for these steps. */
+  private static Act act(
+      String namespace, Rollout rollout, String deed, Map<String, String> facts) {
+    String subject = "namespaces/" + namespace + "/rollouts/" + rollout.item();
+    return new Act("rollout." + deed, subject, "", "", "", facts);
+  }
+
+  private void propose(Path path, CompletableFuture<?> command) {
+    underWay.add(path);
+    Tenure proposedIn = tenure;
+    var unused = command.whenComplete((done, failed) -> settled(proposedIn, path));
+  }
+
+  /** Done, refused or given up: it is looked at again. */
+  private synchronized void settled(Tenure proposedIn, Path path) {
+    if (proposedIn.equals(tenure)) {
+      underWay.remove(path);
+      seenRevision = -1;
+    }
+  }
+}

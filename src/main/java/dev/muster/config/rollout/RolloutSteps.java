@@ -1,0 +1,141 @@
+package dev.muster.config.rollout;
+
+import dev.muster.config.ConfigLimits;
+import dev.muster.core.Limits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * By which shares a rollout grows, and how long each of them lasts: {@code 5:10m,25:1h,100}.
+ * Immutable.
+ */
+public record RolloutSteps(List<Step> steps) {
+  public static final RolloutSteps NONE = new RolloutSteps(List.of());
+
+  /** With this share, the content is published for all. */
+  static final int PUBLISHED = 100;
+
+  private static final Pattern STEP = Pattern.compile("(\\d{1,3})(?::(\\d{1,9})([smhd]))?");
+
+  private static final Map<String, Long> UNITS =
+      Map.of("s", 1_000L, "m", 60_000L, "h", 3_600_000L, "d", 86_400_000L);
+
+  public RolloutSteps {
+    steps = List.copyOf(steps);
+    Limits.atMost("rollout.steps", steps.size(), ConfigLimits.ROLLOUT_STEPS_MAX, "steps");
+  }
+
+  /**
+   * One share.
+   *
+   * @param waitMillis until the next one; 0 for the last
+   */
+  public record Step(int percent, long waitMillis) {
+    @Override
+    public String toString() {
+      if (waitMillis == 0) {
+        return Integer.toString(percent);
+      }
+      String unit = "s";
+      for (String larger : List.of("m", "h", "d")) {
+        unit = waitMillis % unit(larger) == 0 ? larger : unit;
+      }
+      return percent + ":" + waitMillis / unit(unit) + unit;
+    }
+  }
+
+  private static long unit(String name) {
+    return UNITS.getOrDefault(name, 1L);
+  }
+
+  /**
+   * Reads steps.
+   *
+   * @throws IllegalArgumentException saying what is wrong
+   */
+  public static RolloutSteps parse(String text) {
+    List<Step> steps = new ArrayList<>();
+    if (!text.isEmpty()) {
+      String[] parts = text.split(",", -1);
+      for (int i = 0; i < parts.length; i++) {
+        int before = steps.isEmpty() ? 0 : steps.get(i - 1).percent;
+        steps.add(step(parts[i], before, i == parts.length - 1));
+      }
+      if (steps.get(0).percent == PUBLISHED) {
+        throw new IllegalArgumentException(
+            "The first step of \""
+                + text
+                + "\" must be below 100 percent. To reach all clients at once, publish the item"
+                + " instead.");
+      }
+    }
+    return new RolloutSteps(steps);
+  }
+
+  private static Step step(String text, int before, boolean isLast) {
+    Matcher parts = STEP.matcher(text);
+    if (!parts.matches()) {
+      throw new IllegalArgumentException(
+          "Step \""
+              + text
+              + "\" is malformed. Use percentages with durations, for example `5:10m,25:1h,100`.");
+    }
+    int percent = Integer.parseInt(parts.group(1));
+    if (percent <= before || percent > PUBLISHED) {
+      throw new IllegalArgumentException(
+          "Step \""
+              + text
+              + "\" must have a higher percentage than the previous step, and at most 100.");
+    }
+    if ((parts.group(2) == null) != isLast) {
+      throw new IllegalArgumentException(
+          isLast
+              ? "Step \"" + text + "\" is the last step and must not have a duration."
+              : "Step \"" + text + "\" needs a duration, for example `" + percent + ":10m`.");
+    }
+    long waitMillis = isLast ? 0 : Long.parseLong(parts.group(2)) * unit(parts.group(3));
+    if (!isLast) {
+      Limits.between(
+          "rollout.wait",
+          waitMillis,
+          ConfigLimits.ROLLOUT_WAIT_MILLIS_MIN,
+          ConfigLimits.ROLLOUT_WAIT_MILLIS_MAX,
+          "ms");
+    }
+    return new Step(percent, waitMillis);
+  }
+
+  /** Whether the content is published in the end. */
+  public boolean endsWithAll() {
+    return !steps.isEmpty() && steps.get(steps.size() - 1).percent == PUBLISHED;
+  }
+
+  /** The share that comes after another; absent if that was the last. */
+  public @Nullable Integer after(int percent) {
+    for (Step step : steps) {
+      if (step.percent > percent) {
+        return step.percent;
+      }
+    }
+    return null;
+  }
+
+  /** How long a share lasts: as long as the step that it has reached, or else the first. */
+  long waitMillis(int percent) {
+    long waitMillis = steps.isEmpty() ? 0 : steps.get(0).waitMillis;
+    for (Step step : steps) {
+      waitMillis = step.percent <= percent ? step.waitMillis : waitMillis;
+    }
+    return waitMillis;
+  }
+
+  @Override
+  public String toString() {
+    return steps.stream().map(Step::toString).collect(Collectors.joining(","));
+  }
+}

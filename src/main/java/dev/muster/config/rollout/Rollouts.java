@@ -1,0 +1,428 @@
+package dev.muster.config.rollout;
+
+import dev.muster.config.Namespaces;
+import dev.muster.config.Outcome;
+import dev.muster.config.ParseExecutor;
+import dev.muster.config.Precondition;
+import dev.muster.config.Quota;
+import dev.muster.config.Segments;
+import dev.muster.config.Writes;
+import dev.muster.config.history.Releases;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.Edit;
+import dev.muster.config.item.Edits;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.Preconditions;
+import dev.muster.config.item.Publication;
+import dev.muster.config.item.Publisher;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.config.rollout.Audience.Recipient;
+import dev.muster.config.rollout.RolloutPlan.Pace;
+import dev.muster.config.schema.Schemas;
+import dev.muster.config.secret.MasterKeys;
+import dev.muster.config.secret.Secrets;
+import dev.muster.core.Bytes;
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.core.Guard;
+import dev.muster.core.Life;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.ledger.Ledger;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
+/**
+ * New contents of items that some clients are given first. That of an item is beside it: {@code
+ * /muster/rollouts/{namespace}/{item}}, the item's name one segment there, says who is given it,
+ * and has a child with the content. It ends by being published for all, or by being dropped; until
+ * then nothing else is published of the item.
+ *
+ * <p>The item itself stays as it is, and so do those who are not given the new content: each
+ * content has a revision of its own.
+ */
+@Singleton
+public class Rollouts {
+  /** Where the rollouts of all namespaces are. */
+  public static final Path ALL = Path.of("/muster/rollouts");
+
+  private static final String CONTENT = "content";
+
+  private final Ledger ledger;
+  private final Publisher publisher;
+
+  @Inject
+  public Rollouts(Ledger ledger, Secrets secrets) {
+    this(ledger, new Publisher(ledger, secrets, false));
+  }
+
+  /** Of a cluster that keeps no secrets. */
+  public Rollouts(Ledger ledger) {
+    this(ledger, new Secrets(MasterKeys.NONE));
+  }
+
+  private Rollouts(Ledger ledger, Publisher publisher) {
+    this.ledger = ledger;
+    this.publisher = publisher;
+  }
+
+  /** The same by way of another ledger, one with fences for example. */
+  public Rollouts over(Ledger other) {
+    return new Rollouts(other, publisher.over(other));
+  }
+
+  /** The revision of the new content that some clients are given of an item; 0 if none are. */
+  public static long revision(State state, Path item) {
+    Rollout rollout = find(state, item.segment(1), Configs.name(item));
+    return rollout == null || rollout.plan().pace() == Pace.HALTED ? 0 : rollout.revision();
+  }
+
+  /** Some of a listing, by names as they are in paths. */
+  public record Page(List<Rollout> rollouts, boolean more) {}
+
+  // ---- reading
+
+  /** Where the rollouts of a namespace are. */
+  public static Path of(String namespace) {
+    return ALL.child(namespace);
+  }
+
+  /** Where that of an item is. */
+  public static Path of(String namespace, String item) {
+    return of(namespace).child(Segments.of(item));
+  }
+
+  /** Returns the last revision that changed a rollout of the namespace; 0 if it never had one. */
+  public static long lastChanged(State state, String namespace) {
+    Node all = state.tree().find(of(namespace));
+    return all == null ? 0 : all.stat().subtreeRevision();
+  }
+
+  /** Returns the item that a rollout's path is about; empty for a path above the rollouts. */
+  public static String item(Path rollout) {
+    int depth = ALL.depth() + 1;
+    return rollout.depth() > depth ? Segments.name(rollout.segment(depth)) : "";
+  }
+
+  /** Whether a path is that of a rollout, or of several. */
+  public static boolean isAt(Path path) {
+    return path.isAtOrUnder(ALL);
+  }
+
+  /** The rollout of an item; absent if there is none. */
+  public static @Nullable Rollout find(State state, String namespace, String item) {
+    return find(state.tree().find(of(namespace)), item);
+  }
+
+  static @Nullable Rollout find(@Nullable Node all, String item) {
+    String name = Segments.of(item);
+    Node node = all == null ? null : all.child(name);
+    return node == null ? null : read(name, node);
+  }
+
+  /** What the node of that name says, below that of its namespace; absent if it is no rollout. */
+  public static @Nullable Rollout read(String name, Node node) {
+    Node content = node.child(CONTENT);
+    return content == null ? null : Rollout.of(Segments.name(name), node, content);
+  }
+
+  /** Up to {@code limit} rollouts after that of an item; {@code ""} for the first ones. */
+  public static Page page(State state, String namespace, String afterItem, int limit) {
+    Node all = state.tree().find(of(namespace));
+    List<Rollout> found = new ArrayList<>();
+    if (all != null) {
+      for (Map.Entry<String, Node> each :
+          all.children().tailMap(Segments.of(afterItem), false).entrySet()) {
+        if (found.size() == limit) {
+          return new Page(found, true);
+        }
+        Rollout rollout = read(each.getKey(), each.getValue());
+        if (rollout != null) {
+          found.add(rollout);
+        }
+      }
+    }
+    return new Page(found, false);
+  }
+
+  /** What an item is for somebody: itself, or the new content. */
+  public static Node shown(State state, String namespace, String name, Node item, Recipient asker) {
+    return shown(state.tree().find(of(namespace)), name, item, asker);
+  }
+
+  /**
+   * As the method above.
+   *
+   * @param all the node at {@link #of(String)}; absent if there is none
+   */
+  public static Node shown(@Nullable Node all, String name, Node item, Recipient asker) {
+    Rollout rollout = find(all, name);
+    return rollout != null && rollout.judge(asker).isIn() ? rollout.content() : item;
+  }
+
+  // ---- writing
+
+  /**
+   * Begins a rollout of an item that exists, or gives the one under way another content.
+   *
+   * @param base the revision that the item must have, as the content was made from it; 0 for any
+   * @param precondition of the rollout
+   */
+  public CompletableFuture<Outcome> put(
+      String namespace,
+      String item,
+      Content content,
+      RolloutPlan plan,
+      long base,
+      Publication publication,
+      Precondition precondition) {
+    content.checked();
+    return Writes.run(
+        ledger,
+        Writes.ATTEMPTS_MAX,
+        state ->
+            ParseExecutor.run(
+                true,
+                () -> {
+                  Node present = Configs.find(state, namespace, item);
+                  if (present == null) {
+                    return new Writes.Decision.Answer(unknown(state, namespace, item));
+                  }
+                  Outcome.@Nullable Refused refused =
+                      refusal(state, namespace, item, present, base, precondition, content);
+                  return refused == null
+                      ? put(state, namespace, item, present, content, publication, plan)
+                      : new Writes.Decision.Answer(refused);
+                }));
+  }
+
+  /** That there is no such item, or not even its namespace. */
+  public static Outcome.Refused unknown(State state, String namespace, String item) {
+    return Namespaces.exists(state, namespace)
+        ? Edits.unknown(namespace, item).why()
+        : Namespaces.none(namespace);
+  }
+
+  private Outcome.@Nullable Refused refusal(
+      State state,
+      String namespace,
+      String item,
+      Node present,
+      long base,
+      Precondition precondition,
+      Content content) {
+    Outcome.@Nullable Refused unmet =
+        base == 0
+            ? null
+            : new Precondition.Modified(base).unmet("the item '" + item + "'", present);
+    if (unmet == null) {
+      unmet = unmet(precondition, item, find(state, namespace, item));
+    }
+    return unmet == null
+        ? publisher.fault(state, namespace, item, content, ItemMetadata.of(present.attributes()))
+        : unmet;
+  }
+
+  private Writes.Decision put(
+      State state,
+      String namespace,
+      String item,
+      Node present,
+      Content content,
+      Publication publication,
+      RolloutPlan plan) {
+    Rollout rollout = find(state, namespace, item);
+    Path path = of(namespace, item);
+    List<Guard> guards = new ArrayList<>();
+    guards.add(
+        new Guard.Modified(Configs.path(namespace, item), present.stat().modifiedRevision()));
+    guards.add(Schemas.unchanged(state, namespace));
+    guards.add(rollout == null ? new Guard.Absent(path) : unchanged(namespace, item, rollout));
+    Outcome.@Nullable Refused full = Quota.demandRoom(state, namespace, false, guards);
+    if (full != null) {
+      return new Writes.Decision.Answer(full);
+    }
+    List<Change> changes = new ArrayList<>();
+    Content kept = content;
+    if (ItemMetadata.isSecret(present.attributes())) {
+      kept = publisher.sealed(state, namespace, item, content, guards, changes);
+    }
+    add(namespace, item, kept, plan, publication, changes);
+    Outcome.Effect effect = rollout == null ? Outcome.Effect.CREATED : Outcome.Effect.REPLACED;
+    return new Writes.Decision.Submit(
+        new Command.Transact(guards, changes), reply -> Preconditions.written(reply, effect, null));
+  }
+
+  /** What gives clients a content that was checked, and is sealed if the item is secret. */
+  public static void add(
+      String namespace,
+      String item,
+      Content content,
+      RolloutPlan plan,
+      Publication publication,
+      List<Change> changes) {
+    PSortedMap<String, String> attributes =
+        Releases.with(TreePMap.singleton(Configs.CONTENT_TYPE, content.type()), publication);
+    Path path = of(namespace, item);
+    changes.add(new Change.Ensure(of(namespace), Life.persistent()));
+    changes.add(new Change.Put(path, Bytes.EMPTY, plan.in(TreePMap.empty())));
+    changes.add(
+        new Change.Put(
+            path.child(CONTENT),
+            content.data(),
+            ItemMetadata.with(attributes, content.isSealed())));
+  }
+
+  /** Gives the new content to others, to more of them mostly, or has it go on otherwise. */
+  public CompletableFuture<Outcome> change(
+      String namespace, String item, UnaryOperator<RolloutPlan> change, Precondition precondition) {
+    Path path = of(namespace, item);
+    return change(
+        namespace,
+        item,
+        precondition,
+        (state, rollout) -> {
+          RolloutPlan plan = change.apply(rollout.plan()).insteadOf(rollout.plan());
+          List<Change> changes = new ArrayList<>();
+          if (rollout.plan().pace() == Pace.HALTED && plan.pace() != Pace.HALTED) {
+            // Under another revision: what clients said of the former one would halt it at once.
+            Node content = rollout.content();
+            changes.add(new Change.Put(path.child(CONTENT), content.data(), content.attributes()));
+          }
+          changes.add(new Change.SetAttributes(path, plan.in(TreePMap.empty())));
+          return new Writes.Decision.Submit(
+              new Command.Transact(List.of(unchanged(namespace, item, rollout)), changes),
+              reply -> Preconditions.written(reply, Outcome.Effect.REPLACED, null),
+              ChangeRule.backing(state, namespace, plan));
+        });
+  }
+
+  /**
+   * Publishes the new content for all: the one that there is now, not one that comes in between.
+   *
+   * @param publication where it says nothing, what the rollout began with is kept in the history
+   * @param precondition of the rollout
+   */
+  public CompletableFuture<Outcome> promote(
+      String namespace, String item, Publication publication, Precondition precondition) {
+    Rollout seen = find(ledger.local(), namespace, item);
+    Precondition asSeen =
+        seen != null && precondition instanceof Precondition.None
+            ? new Precondition.Modified(seen.node().stat().modifiedRevision())
+            : precondition;
+    Edit edit = new Promotion(namespace, item, asSeen, null);
+    Publication said = seen == null ? publication : publication.or(seen.publication());
+    return publisher.publish(namespace, item, edit, said, new Precondition.None());
+  }
+
+  /**
+   * The same by itself: only while nobody has changed the rollout, and the fence holds.
+   *
+   * @param changes what happens besides
+   */
+  CompletableFuture<Outcome> promote(
+      String namespace, Rollout rollout, Guard fence, List<Change> changes) {
+    Precondition none = new Precondition.None();
+    List<Guard> guards = List.of(fence, unchanged(namespace, rollout.item(), rollout));
+    Edit edit =
+        new Promotion(
+            namespace,
+            rollout.item(),
+            none,
+            new Promotion.LastStep(rollout.plan(), guards, changes));
+    return publisher.publish(namespace, rollout.item(), edit, rollout.publication(), none);
+  }
+
+  /** Drops the new content: all are given what the item holds. */
+  public CompletableFuture<Outcome> drop(String namespace, String item, Precondition precondition) {
+    return change(
+        namespace,
+        item,
+        precondition,
+        (state, rollout) ->
+            new Writes.Decision.Submit(
+                new Command.Transact(
+                    List.of(unchanged(namespace, item, rollout)),
+                    List.of(new Change.DeleteSubtree(of(namespace, item)))),
+                Preconditions::deleted));
+  }
+
+  private CompletableFuture<Outcome> change(
+      String namespace,
+      String item,
+      Precondition precondition,
+      BiFunction<State, Rollout, Writes.Decision> decide) {
+    return Writes.run(
+        ledger,
+        state -> {
+          Rollout rollout = find(state, namespace, item);
+          if (rollout == null) {
+            boolean isUnknown = Configs.find(state, namespace, item) == null;
+            return new Writes.Decision.Answer(
+                isUnknown ? unknown(state, namespace, item) : none(item));
+          }
+          Outcome.@Nullable Refused unmet = unmet(precondition, item, rollout);
+          return unmet == null ? decide.apply(state, rollout) : new Writes.Decision.Answer(unmet);
+        });
+  }
+
+  static Outcome.@Nullable Refused unmet(
+      Precondition precondition, String item, @Nullable Rollout rollout) {
+    return precondition.unmet(
+        "the rollout of '" + item + "'", rollout == null ? null : rollout.node());
+  }
+
+  // ---- for who publishes
+
+  static Outcome.Refused none(String item) {
+    return new Outcome.Refused(
+        Outcome.Reason.UNKNOWN_ROLLOUT, "Item '" + item + "' has no rollout in progress.");
+  }
+
+  /** Why nothing else is published of an item; absent if it can be, and ends a halted rollout. */
+  public static Outcome.@Nullable Refused inTheWay(State state, String namespace, String item) {
+    Rollout rollout = find(state, namespace, item);
+    return rollout == null
+            || rollout.plan().pace() == Pace.HALTED
+            || Configs.find(state, namespace, item) == null // deleted by a node that knew of none
+        ? null
+        : new Outcome.Refused(
+            Outcome.Reason.ROLLOUT_UNDER_WAY,
+            "A rollout of '" + item + "' is in progress. Promote or abort it first.");
+  }
+
+  /** Why an item cannot be published or deleted now, for people; absent if it can be. */
+  public static @Nullable String why(State state, String namespace, String item) {
+    Outcome.Refused underWay = inTheWay(state, namespace, item);
+    return underWay == null ? null : underWay.detail();
+  }
+
+  /** That nobody has changed a rollout since. */
+  public static Guard unchanged(String namespace, String item, Rollout rollout) {
+    return new Guard.Unchanged(of(namespace, item), rollout.node().stat().subtreeRevision());
+  }
+
+  /** What ends a halted rollout, if there is one, and only while none begins. */
+  public static void addEnd(
+      State state, String namespace, String item, List<Guard> guards, List<Change> changes) {
+    Path path = of(namespace, item);
+    Rollout halted = find(state, namespace, item);
+    if (halted == null) {
+      guards.add(new Guard.Absent(path));
+    } else {
+      guards.add(unchanged(namespace, item, halted));
+      changes.add(new Change.DeleteSubtree(path));
+    }
+  }
+}

@@ -1,0 +1,171 @@
+package dev.muster.config.schema;
+
+import dev.muster.config.ConfigLimits;
+import dev.muster.config.Outcome;
+import dev.muster.config.item.Content;
+import dev.muster.config.schema.Schemas.Schema;
+import dev.muster.config.schema.Schemas.Scope;
+import dev.muster.core.Node;
+import dev.muster.format.Format;
+import dev.muster.format.FormatException;
+import dev.muster.format.Problem;
+import dev.muster.format.parse.Documents;
+import dev.muster.format.parse.Syntax;
+import dev.muster.format.schema.SchemaCheck;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Whether contents may be published: what is wrong with their syntax, and by which schemas. */
+public final class ContentValidator {
+  /** A content that is parsed once, whatever the number of schemas that cover it. */
+  private static final class Reading {
+    private final String item;
+    private final Content content;
+    private final Format format;
+    private @Nullable Documents documents;
+
+    private Reading(String item, Content content) {
+      this.item = item;
+      this.content = content;
+      this.format = content.format(item);
+    }
+
+    /** Throws a {@link FormatException} if it is not well-formed. */
+    private Documents documents() {
+      if (documents == null) {
+        documents = content.documents(item);
+      }
+      return documents;
+    }
+
+    /** Whether this is a {@code .conf} file of another program, which is not HOCON. */
+    private boolean isPlainText() {
+      return content.requiredFormat(item) != format
+          && !Syntax.check(format, content.type(), content.data().array()).isEmpty();
+    }
+  }
+
+  private record Compiled(Node node, SchemaCheck check) {}
+
+  /** By target and namespace, the one used last at the end. Guarded by itself. */
+  private final Map<String, Compiled> compiled = new LinkedHashMap<>(16, 0.75f, true);
+
+  private long compiledBytes;
+
+  // ---- syntax
+
+  /**
+   * Checks imported or restored content. Unlike an empty request body, which is usually a mistake,
+   * an empty JSON or XML item is legitimate here: Apollo and Consul have them.
+   */
+  public static Outcome.@Nullable Refused syntaxUnlessBlank(String item, Content content) {
+    return content.isBlank() ? null : syntax(item, content);
+  }
+
+  /** Returns the syntax errors as a rejection, or null if there are none. */
+  public static Outcome.@Nullable Refused syntax(String item, Content content) {
+    Format format = content.requiredFormat(item);
+    List<Problem> problems = Syntax.check(format, content.type(), content.data().array());
+    if (problems.isEmpty()) {
+      return null;
+    }
+
+    return new Outcome.Refused(
+        Outcome.Reason.INVALID_CONTENT,
+        "Invalid %s. %s".formatted(format, problems.get(0)),
+        -1,
+        Map.of("format", format.contentType(), "problems", problems));
+  }
+
+  // ---- schemas
+
+  /** Why the content violates a schema that covers it; absent if it satisfies all. */
+  public Outcome.@Nullable Refused schemas(
+      String namespace, String item, List<Schema> covering, Content content) {
+    List<Violation> violations = new ArrayList<>();
+    Reading reading = new Reading(item, content);
+    for (Schema schema : covering) {
+      violations.addAll(violations(schema, compiled(namespace, schema), reading));
+    }
+    if (violations.isEmpty()) {
+      return null;
+    }
+    Violation first = violations.get(0);
+    return new Outcome.Refused(
+        Outcome.Reason.SCHEMA_VIOLATION,
+        "The content violates the schema of '%s': %s%s"
+            .formatted(
+                first.schema(),
+                first.line() == 0 ? "" : "line " + first.line() + ": ",
+                first.message()),
+        -1,
+        Map.of(
+            "problems",
+            violations.subList(0, Math.min(violations.size(), ConfigLimits.VIOLATIONS_MAX))));
+  }
+
+  /** Where a content violates a schema, in the order of its lines. */
+  static List<Violation> violations(
+      String item, Schema schema, SchemaCheck check, Content content) {
+    return violations(schema, check, new Reading(item, content));
+  }
+
+  private static List<Violation> violations(Schema schema, SchemaCheck check, Reading reading) {
+    Content content = reading.content;
+    Format format = reading.format;
+    if (!format.isStructured() || format == Format.XML || reading.isPlainText()) {
+      return schema.scope() == Scope.PREFIX
+          ? List.of()
+          : List.of(
+              new Violation(
+                  schema.target(),
+                  "",
+                  0,
+                  "A schema applies to JSON, YAML, TOML, HOCON or properties, not to "
+                      + content.type()
+                      + "."));
+    }
+    try {
+      return check.check(reading.documents()).stream().map(found -> of(schema, found)).toList();
+    } catch (FormatException uncheckable) {
+      return uncheckable.problems().stream()
+          .map(problem -> new Violation(schema.target(), "", problem.line(), problem.message()))
+          .toList();
+    }
+  }
+
+  private static Violation of(Schema schema, SchemaCheck.Violation found) {
+    return new Violation(schema.target(), found.pointer(), found.line(), found.message());
+  }
+
+  private SchemaCheck compiled(String namespace, Schema schema) {
+    String key = namespace + '/' + schema.target();
+    synchronized (compiled) {
+      Compiled known = compiled.get(key);
+      if (known != null && known.node == schema.node()) {
+        return known.check;
+      }
+    }
+    // Several threads may do so at once; each result is as good as another.
+    SchemaCheck check = SchemaCheck.compile(schema.node().data().array());
+    synchronized (compiled) {
+      Compiled before = compiled.put(key, new Compiled(schema.node(), check));
+      compiledBytes += schema.node().data().length() - bytes(before);
+      Iterator<Compiled> oldest = compiled.values().iterator();
+      while (compiled.size() > ConfigLimits.COMPILED_SCHEMAS_MAX
+          || compiledBytes > ConfigLimits.COMPILED_BYTES_MAX) {
+        compiledBytes -= bytes(oldest.next());
+        oldest.remove();
+      }
+    }
+    return check;
+  }
+
+  private static long bytes(@Nullable Compiled kept) {
+    return kept == null ? 0 : kept.node.data().length();
+  }
+}

@@ -1,0 +1,5 @@
+/** Syntax and schema validation of items. */
+@NullMarked
+package dev.muster.config.schema;
+
+import org.jspecify.annotations.NullMarked;

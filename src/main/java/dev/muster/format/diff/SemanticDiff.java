@@ -1,0 +1,84 @@
+package dev.muster.format.diff;
+
+import dev.muster.format.Format;
+import dev.muster.format.Property;
+import dev.muster.format.parse.Documents;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Which properties two contents differ in, whatever their formats, comments and order. */
+public final class SemanticDiff {
+  /** What happened to a key. */
+  public enum Kind {
+    ADDED,
+    REMOVED,
+    CHANGED
+  }
+
+  /**
+   * One key that differs. Exactly one of the two is null if the key was added or removed.
+   *
+   * @param before absent if the key was added
+   * @param after absent if it was removed
+   */
+  public record KeyChange(
+      String key, Kind kind, @Nullable Property before, @Nullable Property after) {}
+
+  /**
+   * Removed and changed keys in the order of the old content, then added ones in that of the new. A
+   * key changed if its value or its kind did: {@code "1"} is not {@code 1}. Properties have strings
+   * only: against another format, only values are compared.
+   *
+   * <p>Documents are paired by activation condition and then by order, so adding a profile's
+   * document does not shift the others. A key is reported once for each document it changed in.
+   */
+  public static List<KeyChange> between(Documents before, Documents after) {
+    boolean typed = isTyped(before.format()) && isTyped(after.format());
+    boolean byCondition = before.all().size() > 1 || after.all().size() > 1;
+    Map<DocumentKey, Property> olds = properties(before, byCondition);
+    Map<DocumentKey, Property> news = properties(after, byCondition);
+    List<KeyChange> changes = new ArrayList<>();
+    olds.forEach(
+        (key, old) -> {
+          Property now = news.get(key);
+          if (now == null) {
+            changes.add(new KeyChange(key.name(), Kind.REMOVED, old, null));
+          } else if (typed ? !old.saysSame(now) : !old.value().equals(now.value())) {
+            changes.add(new KeyChange(key.name(), Kind.CHANGED, old, now));
+          }
+        });
+    news.forEach(
+        (key, now) -> {
+          if (!olds.containsKey(key)) {
+            changes.add(new KeyChange(key.name(), Kind.ADDED, null, now));
+          }
+        });
+    return List.copyOf(changes);
+  }
+
+  private record DocumentKey(String condition, int occurrence, String name) {}
+
+  private static Map<DocumentKey, Property> properties(Documents documents, boolean byCondition) {
+    Map<DocumentKey, Property> all = new LinkedHashMap<>();
+    Map<String, Integer> occurrences = new HashMap<>();
+    for (Documents.Flattened document : documents.flatten()) {
+      String condition = byCondition ? String.join(",", document.condition()) : "";
+      int occurrence = occurrences.merge(condition, 1, Integer::sum);
+      document
+          .properties()
+          .forEach(
+              (key, property) -> all.put(new DocumentKey(condition, occurrence, key), property));
+    }
+    return all;
+  }
+
+  private static boolean isTyped(Format format) {
+    return format != Format.PROPERTIES && format != Format.XML;
+  }
+
+  private SemanticDiff() {}
+}

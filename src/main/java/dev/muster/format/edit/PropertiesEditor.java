@@ -1,0 +1,138 @@
+package dev.muster.format.edit;
+
+import dev.muster.format.FormatException;
+import dev.muster.format.SourceText;
+import dev.muster.format.parse.Document;
+import dev.muster.format.parse.PropertiesReader;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Sets or removes one key of a properties text; everything else stays, byte by byte. */
+final class PropertiesEditor {
+  static String set(Document document, String key, String value) {
+    String text = document.text();
+    SourceText source = new SourceText(text);
+    PropertiesReader.Entry entry = entry(source, document, key);
+    if (entry == null) {
+      // The end of the file may belong to another document.
+      int end = source.nextLineStart(document.root().span().end());
+      return text.indexOf("---", end) < 0
+          ? appended(source, line(key, value))
+          : text.substring(0, end)
+              + line(key, value)
+              + source.lineTerminator()
+              + text.substring(end);
+    }
+    if (entry.value().equals(value)) {
+      return text;
+    }
+    String between = entry.bare() ? "=" : "";
+    boolean bySpace = !entry.separated() && !entry.bare();
+    return text.substring(0, entry.valueStart())
+        + between
+        + escaped(value, bySpace)
+        + text.substring(entry.valueEnd());
+  }
+
+  /** Absent if the key is not there. */
+  static Optional<String> remove(Document document, String key) {
+    String text = document.text();
+    SourceText source = new SourceText(text);
+    PropertiesReader.Entry entry = entry(source, document, key);
+    if (entry == null) {
+      return Optional.empty();
+    }
+    String before = text.substring(0, source.lineStart(entry.place().line()));
+    List<Map<String, PropertiesReader.Entry>> documents = PropertiesReader.entries(source);
+    int remaining = documents.size() - (documents.get(document.index()).size() == 1 ? 1 : 0);
+    // A comment that ends up next to a separator disables it. A blank line may keep them apart.
+    for (int end : List.of(source.nextLineStart(entry.valueEnd()), entry.valueEnd())) {
+      String edited = before + text.substring(end);
+      if (PropertiesReader.countDocuments(new SourceText(edited)) == remaining) {
+        return Optional.of(edited);
+      }
+    }
+    throw new FormatException(
+        "Removing this key would put a comment after a document separator and join two documents. Publish the whole file instead.");
+  }
+
+  private static PropertiesReader.@Nullable Entry entry(
+      SourceText source, Document document, String key) {
+    List<Map<String, PropertiesReader.Entry>> documents = PropertiesReader.entries(source);
+    return documents.isEmpty() ? null : documents.get(document.index()).get(key);
+  }
+
+  /** Formats a property as a line without a terminator. */
+  static String line(String key, String value) {
+    return escapedKey(key) + "=" + escaped(value, false);
+  }
+
+  private static String appended(SourceText source, String line) {
+    String text = source.text();
+    String terminator = source.lineTerminator();
+    String end = text.isEmpty() || text.endsWith("\n") || text.endsWith("\r") ? "" : terminator;
+    int backslashes = text.length();
+    while (backslashes > 0 && text.charAt(backslashes - 1) == '\\') {
+      backslashes--;
+    }
+    if ((text.length() - backslashes) % 2 == 1) {
+      end += terminator; // the last line goes on: an empty one ends it
+    }
+    return text + end + line + terminator;
+  }
+
+  private static String escapedKey(String key) {
+    StringBuilder out = new StringBuilder();
+    for (int i = 0; i < key.length(); i++) {
+      char c = key.charAt(i);
+      if (c == ' ' || c == ':' || c == '=' || (i == 0 && (c == '#' || c == '!'))) {
+        out.append('\\').append(c);
+      } else {
+        escape(out, c, false);
+      }
+    }
+    return out.toString();
+  }
+
+  /**
+   * @param bySpace whether white space alone is before it: then it must not begin with a separator
+   */
+  private static String escaped(String value, boolean bySpace) {
+    StringBuilder out = new StringBuilder();
+    for (int i = 0; i < value.length(); i++) {
+      char c = value.charAt(i);
+      if (i == 0 && (c == ' ' || (bySpace && (c == '=' || c == ':')))) {
+        out.append('\\').append(c);
+      } else {
+        escape(out, c, false);
+      }
+    }
+    return out.toString();
+  }
+
+  /**
+   * What a char is written as wherever it stands.
+   *
+   * @param ascii whether the text shall be of ASCII
+   */
+  static void escape(StringBuilder out, char c, boolean ascii) {
+    switch (c) {
+      case '\\' -> out.append("\\\\");
+      case '\n' -> out.append("\\n");
+      case '\r' -> out.append("\\r");
+      case '\t' -> out.append("\\t");
+      case '\f' -> out.append("\\f");
+      default -> {
+        if (c < ' ' || c == 0x7F || c == '\uFEFF' || (ascii && c > '~')) {
+          out.append(String.format("\\u%04X", (int) c));
+        } else {
+          out.append(c);
+        }
+      }
+    }
+  }
+
+  private PropertiesEditor() {}
+}

@@ -1,0 +1,42 @@
+package dev.muster.format.parse;
+
+import dev.muster.format.FormatException;
+import dev.muster.format.FormatLimits;
+import dev.muster.format.Problem;
+import dev.muster.format.Span;
+
+/** Keeps one text within the limits on values, their characters and depth. */
+public final class SizeCounter {
+  private long values;
+  private long chars;
+
+  void add(long more, int depth, Span place) {
+    values += more;
+    if (values > FormatLimits.VALUES_MAX) {
+      throw new FormatException(
+          Problem.at(place, "There are more than " + FormatLimits.VALUES_MAX + " values."));
+    }
+    if (depth > FormatLimits.DEPTH_MAX) {
+      throw tooDeep(place);
+    }
+  }
+
+  /** Of what may be longer than it is written. */
+  void addChars(long more, Span place) {
+    chars += more;
+    if (chars > FormatLimits.VALUE_CHARS_MAX) {
+      throw new FormatException(
+          Problem.at(
+              place,
+              "The values have more than "
+                  + FormatLimits.VALUE_CHARS_MAX
+                  + " characters after expanding aliases."));
+    }
+  }
+
+  public static FormatException tooDeep(Span place) {
+    return new FormatException(
+        Problem.at(
+            place, "The content is nested deeper than " + FormatLimits.DEPTH_MAX + " levels."));
+  }
+}

@@ -1,0 +1,55 @@
+package dev.muster.format.parse;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.muster.format.Encoding;
+import dev.muster.format.Format;
+import dev.muster.format.FormatException;
+import dev.muster.format.FormatLimits;
+import dev.muster.format.Problem;
+import dev.muster.format.SourceText;
+import java.nio.charset.Charset;
+import java.util.List;
+
+/** Checks that content is well-formed. */
+public final class Syntax {
+  /** Checks UTF-8 content. */
+  public static List<Problem> check(Format format, byte[] content) {
+    return check(format, format.contentType(), content);
+  }
+
+  /**
+   * Checks the encoding, the grammar and {@link FormatLimits}. Also rejects duplicate keys within a
+   * document (except in HOCON), XML entity declarations and HOCON includes.
+   *
+   * @param contentType supplies the charset
+   * @return the problems in file order; most parsers stop at the first
+   */
+  public static List<Problem> check(Format format, String contentType, byte[] content) {
+    try {
+      if (content.length > FormatLimits.CONTENT_BYTES_MAX) {
+        throw SourceText.tooLong(content.length);
+      }
+      if (format.isText()) {
+        parse(format, Encoding.charset(contentType, content), content);
+      }
+      return List.of();
+    } catch (FormatException e) {
+      return e.problems();
+    }
+  }
+
+  private static void parse(Format format, Charset charset, byte[] content) {
+    SourceText source = SourceText.decode(Encoding.toUtf8(content, charset));
+    if (format == Format.XML && charset.equals(UTF_8)) {
+      XmlReader.checkDeclaredEncoding(source);
+    }
+    switch (format) {
+      case HOCON -> HoconReader.check(source);
+      case TEXT -> {}
+      default -> Document.parseAll(format, source);
+    }
+  }
+
+  private Syntax() {}
+}

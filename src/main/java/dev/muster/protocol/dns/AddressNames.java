@@ -1,0 +1,34 @@
+package dev.muster.protocol.dns;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.xbill.DNS.Name;
+
+/**
+ * Names that encode an IP address in hexadecimal: {@code 0a000007.addr.muster.} is 10.0.0.7. They
+ * are the SRV targets of instances whose own name is not a valid host name.
+ */
+record AddressNames(Name parent) {
+  private static final Pattern LABEL = Pattern.compile("\\p{XDigit}{8}|\\p{XDigit}{32}");
+
+  /** Returns the name of an address, or null if the domain is too long for it. */
+  @Nullable Name encode(InetAddress address) {
+    return Endpoint.name(HexFormat.of().formatHex(address.getAddress()), parent);
+  }
+
+  /** Returns the address that a name encodes, or null if it is another kind of name. */
+  @Nullable InetAddress decode(Name name) {
+    String label = name.getLabelString(0);
+    if (!LABEL.matcher(label).matches() || !new Name(name, 1).equals(parent)) {
+      return null;
+    }
+    try {
+      return InetAddress.getByAddress(HexFormat.of().parseHex(label));
+    } catch (UnknownHostException e) {
+      throw new AssertionError("4 or 16 bytes are always an address", e);
+    }
+  }
+}

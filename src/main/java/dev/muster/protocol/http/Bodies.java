@@ -1,0 +1,214 @@
+package dev.muster.protocol.http;
+
+import dev.muster.service.ErrorCode;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Workers;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.subscription.UniEmitter;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.ext.web.RoutingContext;
+import java.util.List;
+import java.util.Locale;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/** Reads request bodies, never past their limit. */
+public final class Bodies {
+  private static final Logger LOG = Logger.getLogger(Bodies.class);
+
+  private Bodies() {}
+
+  /**
+   * The body as it was sent. Must be called from the resource method itself: later, parts of the
+   * body may have passed by.
+   *
+   * <p>Fails with {@link ErrorCode#BODY_TIMEOUT} if it is not all there after {@link
+   * RequestLimits#BODY_TIMEOUT_MILLIS}, with {@link ErrorCode#MALFORMED_BODY} if it is malformed or
+   * cut off.
+   *
+   * @param bytesMax fails with {@link ErrorCode#BODY_TOO_LARGE} beyond it
+   */
+  public static Uni<byte[]> bytes(RoutingContext context, int bytesMax) {
+    return bytes(context, bytesMax, RequestLimits.BODY_TIMEOUT_MILLIS);
+  }
+
+  static Uni<byte[]> bytes(RoutingContext context, int bytesMax, long timeoutMillis) {
+    HttpServerRequest request = context.request();
+    refuseCoded(request);
+    refuseTooLarge(request, bytesMax);
+    return Uni.createFrom().emitter(emitter -> read(context, bytesMax, timeoutMillis, emitter));
+  }
+
+  /**
+   * The body as JSON of a record's shape; see {@link Json} for how strict. At most {@link
+   * RequestLimits#JSON_BODY_BYTES_MAX}.
+   */
+  public static <T> Uni<T> json(RoutingContext context, Class<T> type) {
+    return json(context, type, RequestLimits.JSON_BODY_BYTES_MAX);
+  }
+
+  /** As {@link #json}, with a limit of its own; a worker reads what is large. */
+  public static <T> Uni<T> json(RoutingContext context, Class<T> type, int bytesMax) {
+    demandJson(context);
+    return bytes(context, bytesMax)
+        .flatMap(
+            json ->
+                Workers.run(json.length > Workers.INLINE_BYTES_MAX, () -> Json.decode(json, type)));
+  }
+
+  /** As {@link #json}, but absent if the request has no body. */
+  public static <T> Uni<@Nullable T> optionalJson(RoutingContext context, Class<T> type) {
+    HttpServerRequest request = context.request();
+    String length = request.getHeader(HttpHeaderNames.CONTENT_LENGTH);
+    boolean undeclared =
+        length == null
+            && !RequestGate.isChunked(request)
+            && request.version() != HttpVersion.HTTP_2;
+    if (undeclared || "0".equals(length)) {
+      return Uni.createFrom().nullItem();
+    }
+    demandJson(context);
+    return bytes(context, RequestLimits.JSON_BODY_BYTES_MAX)
+        .map(json -> json.length == 0 ? null : Json.decode(json, type));
+  }
+
+  private static void demandJson(RoutingContext context) {
+    String contentType = context.request().getHeader(HttpHeaderNames.CONTENT_TYPE);
+    if (contentType != null && !isJson(contentType)) {
+      throw new ServiceException(
+          ErrorCode.UNSUPPORTED_MEDIA_TYPE,
+          "Unsupported Content-Type '" + contentType + "'. Send application/json in UTF-8.");
+    }
+  }
+
+  private static boolean isJson(String contentType) {
+    String type = contentType.toLowerCase(Locale.ROOT).replace(" ", "").replace("\"", "");
+    return type.equals("application/json") || type.equals("application/json;charset=utf-8");
+  }
+
+  /**
+   * Refuses a body whose length is told twice, or in a coding other than plain chunks: a proxy
+   * before us could see its end elsewhere, and what we take for the next request would be its
+   * client's to write.
+   */
+  static void refuseAmbiguousLength(HttpServerRequest request) {
+    List<String> codings = request.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING);
+    if (codings.isEmpty()) {
+      return;
+    }
+    if (request.headers().contains(HttpHeaderNames.CONTENT_LENGTH)) {
+      throw new ServiceException(
+          ErrorCode.AMBIGUOUS_LENGTH, "Send Content-Length or Transfer-Encoding, not both.");
+    }
+    if (codings.size() > 1 || !codings.get(0).trim().equalsIgnoreCase("chunked")) {
+      throw new ServiceException(
+          ErrorCode.AMBIGUOUS_LENGTH, "The only supported Transfer-Encoding is 'chunked'.");
+    }
+  }
+
+  /** Refuses a compressed body: kept as it came, it would not be what its Content-Type says. */
+  private static void refuseCoded(HttpServerRequest request) {
+    String coding = request.getHeader(HttpHeaderNames.CONTENT_ENCODING);
+    if (coding != null && !coding.trim().equalsIgnoreCase("identity")) {
+      throw new ServiceException(
+              ErrorCode.UNSUPPORTED_CONTENT_ENCODING,
+              "Content-Encoding is not supported. Send the body uncompressed.")
+          .header("Accept-Encoding", "identity");
+    }
+  }
+
+  static void refuseTooLarge(HttpServerRequest request, int bytesMax) {
+    String length = request.getHeader(HttpHeaderNames.CONTENT_LENGTH);
+    if (length != null) {
+      long bytes;
+      try {
+        bytes = Long.parseLong(length);
+      } catch (NumberFormatException e) {
+        bytes = Long.MAX_VALUE;
+      }
+      if (bytes > bytesMax) {
+        throw tooLarge(bytes, bytesMax);
+      }
+    }
+  }
+
+  private static void read(
+      RoutingContext context,
+      int bytesMax,
+      long timeoutMillis,
+      UniEmitter<? super byte[]> emitter) {
+    HttpServerRequest request = context.request();
+    Vertx vertx = context.vertx();
+    Buffer body = Buffer.buffer();
+    long timer =
+        vertx.setTimer(
+            timeoutMillis,
+            fired -> {
+              request.handler(ignored -> {});
+              request.pause();
+              emitter.fail(tooSlow(body.length(), timeoutMillis));
+            });
+    request.exceptionHandler(
+        failure -> {
+          vertx.cancelTimer(timer);
+          LOG.debugf(failure, "Request body ended early");
+          ServiceException problem =
+              new ServiceException(
+                  ErrorCode.MALFORMED_BODY,
+                  "The request body is truncated or its chunked encoding is malformed.");
+          // At once: the connection is closed as soon as this returns.
+          HttpResultWriter.writeAndFlush(context, ProblemDetails.result(problem));
+          emitter.fail(problem);
+        });
+    request.handler(
+        part -> {
+          if (body.length() + part.length() > bytesMax) {
+            vertx.cancelTimer(timer);
+            request.handler(ignored -> {});
+            request.pause();
+            emitter.fail(tooLarge(body.length() + (long) part.length(), bytesMax));
+          } else {
+            body.appendBuffer(part);
+          }
+        });
+    request.endHandler(
+        end -> {
+          vertx.cancelTimer(timer);
+          // The request lives on, with a poll for a minute: it must not keep what was read.
+          request.handler(null);
+          request.endHandler(null);
+          request.exceptionHandler(null);
+          emitter.complete(body.getBytes());
+        });
+    String expect = request.getHeader(HttpHeaderNames.EXPECT);
+    if (expect != null && expect.equalsIgnoreCase("100-continue")) {
+      request.response().writeContinue();
+    }
+    request.resume();
+  }
+
+  private static ServiceException tooSlow(int bytes, long timeoutMillis) {
+    return new ServiceException(
+            ErrorCode.BODY_TIMEOUT,
+            "The request body timed out after "
+                + timeoutMillis
+                + " ms, with "
+                + bytes
+                + " bytes received.")
+        .with("maxMillis", timeoutMillis);
+  }
+
+  private static ServiceException tooLarge(long bytes, int bytesMax) {
+    return new ServiceException(
+            ErrorCode.BODY_TOO_LARGE,
+            "The request body exceeds the limit of " + bytesMax + " bytes.")
+        .with("limit", "body.bytes")
+        .with("value", bytes)
+        .with("max", bytesMax);
+  }
+}

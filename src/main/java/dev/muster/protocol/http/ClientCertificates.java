@@ -1,0 +1,42 @@
+package dev.muster.protocol.http;
+
+import dev.muster.access.AccessException;
+import dev.muster.access.ClientCertificate;
+import dev.muster.access.Holder;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import io.vertx.core.http.HttpServerRequest;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+
+/** What the certificate says of whoever sends a request. */
+final class ClientCertificates {
+  private ClientCertificates() {}
+
+  /**
+   * The names of whoever sends a request, the surest first; none without a certificate.
+   *
+   * @throws ServiceException if it has expired since the connection was opened
+   */
+  static List<Holder> names(HttpServerRequest request) {
+    X509Certificate certificate =
+        ClientCertificate.find(request.isSSL() ? request.sslSession() : null);
+    if (certificate == null) {
+      return List.of();
+    }
+    try {
+      certificate.checkValidity();
+      return ClientCertificate.names(certificate);
+    } catch (CertificateExpiredException | CertificateNotYetValidException invalid) {
+      throw new ServiceException(
+          ErrorCode.INVALID_TOKEN,
+          "The client certificate is expired or not yet valid. Its expiry time is "
+              + certificate.getNotAfter().toInstant()
+              + ".");
+    } catch (AccessException unreadable) {
+      throw new ServiceException(ErrorCode.INVALID_TOKEN, String.valueOf(unreadable.getMessage()));
+    }
+  }
+}

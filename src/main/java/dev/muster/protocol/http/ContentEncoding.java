@@ -1,0 +1,108 @@
+package dev.muster.protocol.http;
+
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.vertx.core.http.HttpServerRequest;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/** Content codings (RFC 9110, 8.4 and 12.5.3): which answers are compressed, and for whom. */
+final class ContentEncoding {
+  static final String GZIP = "gzip";
+
+  /** Smaller bodies gain nothing: they fit into the packet that the head needs anyway. */
+  static final int BYTES_MIN = 1 << 10;
+
+  private static final Set<String> TYPES =
+      Set.of(
+          "application/json",
+          "application/yaml",
+          "application/x-yaml",
+          "application/toml",
+          "application/xml",
+          "application/hocon",
+          "application/x-java-properties",
+          "application/javascript",
+          "image/svg+xml");
+
+  private ContentEncoding() {}
+
+  /** Whether it is worth it: what is binary mostly is compressed already. */
+  static boolean isCompressible(@Nullable String contentType, int bytes) {
+    if (contentType == null || bytes < BYTES_MIN) {
+      return false;
+    }
+    int parameters = contentType.indexOf(';');
+    String type =
+        (parameters < 0 ? contentType : contentType.substring(0, parameters))
+            .trim()
+            .toLowerCase(Locale.ROOT);
+    return type.startsWith("text/")
+        || TYPES.contains(type)
+        || type.endsWith("+json")
+        || type.endsWith("+xml")
+        || type.endsWith("+yaml");
+  }
+
+  /** Whether the client takes gzip, and likes it no less than bare bytes. */
+  static boolean acceptsGzip(HttpServerRequest request) {
+    List<String> headers = request.headers().getAll(HttpHeaderNames.ACCEPT_ENCODING);
+    return !headers.isEmpty() && acceptsGzip(String.join(",", headers));
+  }
+
+  static boolean acceptsGzip(String header) {
+    double gzip = -1;
+    double identity = -1;
+    double others = -1;
+    for (String element : header.toLowerCase(Locale.ROOT).split(",", -1)) {
+      String[] parts = element.split(";", -1);
+      double weight = weight(parts);
+      switch (parts[0].trim()) {
+        case GZIP, "x-gzip" -> gzip = weight;
+        case "identity" -> identity = weight;
+        case "*" -> others = weight;
+        default -> {
+          // another coding, which is not had here
+        }
+      }
+    }
+    double wanted = gzip < 0 ? others : gzip;
+    return wanted > 0 && wanted >= identity;
+  }
+
+  /** The weight of {@code gzip;q=0.5}; 1 if it has none, 0 if it is malformed. */
+  private static double weight(String[] parts) {
+    for (int i = 1; i < parts.length; i++) {
+      String parameter = parts[i].trim();
+      if (parameter.startsWith("q=")) {
+        String value = parameter.substring(2).trim();
+        return value.matches("0(\\.\\d{0,3})?|1(\\.0{0,3})?") ? Double.parseDouble(value) : 0;
+      }
+    }
+    return 1;
+  }
+
+  static byte[] gzip(byte[] plain) {
+    ByteArrayOutputStream compressed = new ByteArrayOutputStream(plain.length / 4 + 64);
+    try (GZIPOutputStream out = new Fast(compressed)) {
+      out.write(plain);
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+    return compressed.toByteArray();
+  }
+
+  /** Twice as fast as the default, for a few per cent more bytes. */
+  private static final class Fast extends GZIPOutputStream {
+    Fast(ByteArrayOutputStream out) throws IOException {
+      super(out, 8 << 10);
+      def.setLevel(Deflater.BEST_SPEED + 2);
+    }
+  }
+}

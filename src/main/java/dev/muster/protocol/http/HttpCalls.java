@@ -1,0 +1,38 @@
+package dev.muster.protocol.http;
+
+import dev.muster.service.Call;
+import dev.muster.service.Caller;
+import dev.muster.service.Policy;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Associates an HTTP request with its {@link Call}. */
+public final class HttpCalls {
+  private static final String KEY = Call.class.getName();
+
+  private HttpCalls() {}
+
+  /** Creates the request's call, which is not authenticated yet. */
+  public static Call begin(Policy policy, RoutingContext context) {
+    String agent = context.request().getHeader(HttpHeaderNames.USER_AGENT);
+    Call call = new Call(policy, Caller.at(address(context), agent == null ? "" : agent));
+    context.put(KEY, call);
+    return call;
+  }
+
+  public static Call call(RoutingContext context) {
+    return Objects.requireNonNull(find(context), "The request did not pass the gate.");
+  }
+
+  public static @Nullable Call find(RoutingContext context) {
+    return context.get(KEY);
+  }
+
+  /** Returns the client's IP address, or an empty string if the connection has none. */
+  public static String address(RoutingContext context) {
+    var remote = context.request().remoteAddress();
+    return remote == null ? "" : String.valueOf(remote.hostAddress());
+  }
+}

@@ -1,0 +1,160 @@
+package dev.muster.protocol.http;
+
+import dev.muster.core.Bytes;
+import dev.muster.core.State;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.watch.ChangeStream;
+import io.netty.buffer.Unpooled;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.ext.web.RoutingContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a resource answers. Immutable; the parts are made with {@code with...} methods.
+ *
+ * @param revision of the state that the answer was made from; -1 where it was made from none
+ * @param etag a revision; -1 for none
+ * @param headers further headers: name, value, name, value ...
+ * @param body absent for answers without one
+ * @param shared what the body is made of, if other answers are made of the very same bytes
+ * @param stream takes the response over once its head is prepared; absent for ordinary answers
+ */
+public record HttpResult(
+    int status,
+    long revision,
+    long etag,
+    @Nullable String contentType,
+    List<String> headers,
+    @Nullable Buffer body,
+    @Nullable Bytes shared,
+    @Nullable Consumer<RoutingContext> stream) {
+  public static final String JSON = "application/json";
+  public static final String PROBLEM_JSON = "application/problem+json";
+
+  /** Made from no state. */
+  public static HttpResult of(int status) {
+    return new HttpResult(status, -1, -1, null, List.of(), null, null, null);
+  }
+
+  /** Encodes a service's result as JSON. */
+  public static Uni<HttpResult> json(Versioned<?> result) {
+    return Workers.run(result.large(), () -> from(result, (head, value) -> head.withJson(value)));
+  }
+
+  /**
+   * Converts a service's result to a 200, 201 or 304. The function adds the body, if there is one.
+   */
+  public static <T> HttpResult from(
+      Versioned<T> result, BiFunction<HttpResult, T, HttpResult> body) {
+    int status = result.isUnchanged() ? 304 : result.created() ? 201 : 200;
+    HttpResult head = of(status).withRevision(result.revision()).withEtag(result.version());
+    return result.isUnchanged() ? head : body.apply(head, result.get());
+  }
+
+  /** Streams changes as server-sent events. */
+  public static HttpResult events(Versioned<ChangeStream> stream) {
+    return of(200)
+        .withRevision(stream.revision())
+        .withEvents(
+            context -> new EventStream(context, stream.get(), EventStream.Pace.DEFAULT).begin());
+  }
+
+  /** Hands the response to a writer of server-sent events, with proxy buffering switched off. */
+  public HttpResult withEvents(Consumer<RoutingContext> writer) {
+    return withHeader("Cache-Control", "no-store")
+        .withHeader("X-Accel-Buffering", "no")
+        .withStream("text/event-stream", writer);
+  }
+
+  // LEGACY
+  public static HttpResult of(int status, State state) {
+    return of(status).withRevision(state.revision());
+  }
+
+  public HttpResult withRevision(long newRevision) {
+    return new HttpResult(status, newRevision, etag, contentType, headers, body, shared, stream);
+  }
+
+  public HttpResult withEtag(long newEtag) {
+    return new HttpResult(status, revision, newEtag, contentType, headers, body, shared, stream);
+  }
+
+  public HttpResult withHeader(String name, String value) {
+    List<String> more = new ArrayList<>(headers);
+    more.add(name);
+    more.add(value);
+    return new HttpResult(
+        status, revision, etag, contentType, List.copyOf(more), body, shared, stream);
+  }
+
+  public HttpResult withBody(String newContentType, Buffer newBody) {
+    return with(newContentType, newBody, null);
+  }
+
+  private HttpResult with(String newContentType, Buffer newBody, @Nullable Bytes newShared) {
+    return new HttpResult(
+        status, revision, etag, newContentType, headers, newBody, newShared, stream);
+  }
+
+  /** With a JSON body that was encoded already, for many answers; the array is not copied. */
+  public HttpResult withJson(byte[] json) {
+    return with(JSON, line(json), Bytes.wrap(json));
+  }
+
+  /** JSON ends with a line end, as text does: a terminal's prompt stands on a line of its own. */
+  public HttpResult withJson(String type, byte[] json) {
+    return withBody(type, line(json));
+  }
+
+  @SuppressWarnings("deprecation") // as in wrap
+  private static Buffer line(byte[] json) {
+    return Buffer.buffer(Unpooled.wrappedBuffer(json, LINE_END));
+  }
+
+  /** With a record or map as JSON. */
+  public HttpResult withJson(Object value) {
+    return withJson(JSON, Json.encode(value));
+  }
+
+  /**
+   * With the content of a node, not copied. Such contents come from users: a browser must neither
+   * guess their type nor run what is in them.
+   */
+  public HttpResult withContent(String newContentType, Bytes content) {
+    return new HttpResult(
+        status,
+        revision,
+        etag,
+        newContentType,
+        headers.isEmpty() ? CONTENT_HEADERS : plus(CONTENT_HEADERS, headers),
+        wrap(content.array()),
+        content,
+        stream);
+  }
+
+  public HttpResult withStream(String newContentType, Consumer<RoutingContext> newStream) {
+    return new HttpResult(status, revision, etag, newContentType, headers, null, null, newStream);
+  }
+
+  private static final byte[] LINE_END = {'\n'};
+
+  private static final List<String> CONTENT_HEADERS =
+      List.of("X-Content-Type-Options", "nosniff", "Content-Security-Policy", "sandbox");
+
+  private static List<String> plus(List<String> some, List<String> others) {
+    List<String> all = new ArrayList<>(some);
+    all.addAll(others);
+    return List.copyOf(all);
+  }
+
+  @SuppressWarnings("deprecation") // the only public way to a Buffer that does not copy
+  private static Buffer wrap(byte[] bytes) {
+    return Buffer.buffer(Unpooled.wrappedBuffer(bytes));
+  }
+}

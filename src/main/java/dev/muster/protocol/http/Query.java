@@ -1,0 +1,206 @@
+package dev.muster.protocol.http;
+
+import dev.muster.service.ErrorCode;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.ServiceException;
+import io.vertx.ext.web.RoutingContext;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.OffsetDateTime;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The query parameters of a request, read strictly: what a resource does not know is refused, so
+ * that a mistyped {@code limt=10} is an error and not another answer than the one asked for.
+ */
+public final class Query {
+  public static final String CONSISTENCY = "consistency";
+  public static final String LIMIT = "limit";
+  public static final String CURSOR = "cursor";
+  public static final String FROM = "from";
+
+  private static final Query EMPTY = new Query(Map.of());
+
+  private final Map<String, String> values;
+
+  private Query(Map<String, String> values) {
+    this.values = values;
+  }
+
+  /** All of these names. */
+  @SafeVarargs
+  public static Set<String> names(Set<String>... some) {
+    Set<String> all = new TreeSet<>();
+    for (Set<String> names : some) {
+      all.addAll(names);
+    }
+    return Collections.unmodifiableSet(all);
+  }
+
+  /**
+   * Reads the parameters.
+   *
+   * @param known the names that the resource knows
+   */
+  public static Query of(RoutingContext context, Set<String> known) {
+    String raw = context.request().query();
+    if (raw == null || raw.isEmpty()) {
+      return EMPTY;
+    }
+    Map<String, String> values = new HashMap<>();
+    for (String pair : raw.split("&", -1)) {
+      if (pair.isEmpty()) {
+        continue;
+      }
+      int equals = pair.indexOf('=');
+      String name = decode(equals < 0 ? pair : pair.substring(0, equals));
+      if (!known.contains(name)) {
+        throw new ServiceException(
+                ErrorCode.UNKNOWN_PARAMETER,
+                known.isEmpty()
+                    ? "This resource accepts no query parameters."
+                    : "Unknown query parameter. Supported parameters: "
+                        + String.join(", ", new TreeSet<>(known))
+                        + ".")
+            .with("parameter", printable(name));
+      }
+      if (values.put(name, equals < 0 ? "" : decode(pair.substring(equals + 1))) != null) {
+        throw new ServiceException(
+                ErrorCode.REPEATED_PARAMETER,
+                "The parameter '" + name + "' was sent more than once.")
+            .with("parameter", name);
+      }
+    }
+    return new Query(values);
+  }
+
+  /**
+   * One parameter of a raw query, ahead of {@link #of}, which refuses what this one overlooks: what
+   * is unknown, and what was sent more than once.
+   */
+  public static String peek(@Nullable String raw, String name, String otherwise) {
+    if (raw == null || raw.isEmpty()) {
+      return otherwise;
+    }
+    for (String pair : raw.split("&", -1)) {
+      int equals = pair.indexOf('=');
+      if (decode(equals < 0 ? pair : pair.substring(0, equals)).equals(name)) {
+        return equals < 0 ? "" : decode(pair.substring(equals + 1));
+      }
+    }
+    return otherwise;
+  }
+
+  /** A raw query that {@link #peek} can read; null if there is none. */
+  public static @Nullable String ifReadable(@Nullable String raw) {
+    try {
+      return raw == null || decode(raw).isEmpty() ? null : raw;
+    } catch (ServiceException malformed) {
+      return null;
+    }
+  }
+
+  /** The parameter's value; absent if it was not sent. */
+  public @Nullable String text(String name) {
+    return values.get(name);
+  }
+
+  /** All that were sent, by name. */
+  public Map<String, String> all() {
+    return Collections.unmodifiableMap(values);
+  }
+
+  public String text(String name, String otherwise) {
+    return values.getOrDefault(name, otherwise);
+  }
+
+  /** A switch: {@code ?force}, {@code ?force=true}, {@code ?force=false}. */
+  public boolean flag(String name) {
+    String value = values.get(name);
+    if (value == null || value.equals("false")) {
+      return false;
+    }
+    if (value.isEmpty() || value.equals("true")) {
+      return true;
+    }
+    throw ServiceException.invalidParameter(name, "must be true or false");
+  }
+
+  /** A whole number within bounds, both included. */
+  public long number(String name, long otherwise, long min, long max) {
+    String value = values.get(name);
+    if (value == null) {
+      return otherwise;
+    }
+    long number = Numbers.whole(value);
+    if (number < min || number > max) {
+      throw ServiceException.invalidParameter(
+          name, "must be an integer from " + min + " to " + max);
+    }
+    return number;
+  }
+
+  /** A time that was sent, in milliseconds since the epoch. */
+  public long millis(String name) {
+    try {
+      return OffsetDateTime.parse(text(name, "")).toInstant().toEpochMilli();
+    } catch (DateTimeException | ArithmeticException malformed) {
+      throw ServiceException.invalidParameter(
+          name, "must be a timestamp with an offset, for example 2027-01-31T06:00:00Z");
+    }
+  }
+
+  /** {@code ?limit=}. */
+  public int limit() {
+    return (int) number(LIMIT, RequestLimits.PAGE_ITEMS_DEFAULT, 1, RequestLimits.PAGE_ITEMS_MAX);
+  }
+
+  private static String decode(String raw) {
+    ByteBuffer bytes = ByteBuffer.allocate(raw.length() * 3);
+    for (int i = 0; i < raw.length(); i++) {
+      char c = raw.charAt(i);
+      if (c == '%') {
+        int high = i + 2 < raw.length() ? Character.digit(raw.charAt(i + 1), 16) : -1;
+        int low = i + 2 < raw.length() ? Character.digit(raw.charAt(i + 2), 16) : -1;
+        if (high < 0 || low < 0) {
+          throw malformed();
+        }
+        bytes.put((byte) (high * 16 + low));
+        i += 2;
+      } else if (c >= 0x80) {
+        throw malformed();
+      } else {
+        bytes.put((byte) (c == '+' ? ' ' : c));
+      }
+    }
+    try {
+      return StandardCharsets.UTF_8
+          .newDecoder()
+          .onMalformedInput(CodingErrorAction.REPORT)
+          .onUnmappableCharacter(CodingErrorAction.REPORT)
+          .decode(bytes.flip())
+          .toString();
+    } catch (CharacterCodingException e) {
+      throw malformed();
+    }
+  }
+
+  private static ServiceException malformed() {
+    return new ServiceException(
+        ErrorCode.INVALID_PARAMETER,
+        "The query string must be percent-encoded UTF-8. Encode '%' as %25.");
+  }
+
+  private static String printable(String name) {
+    String shown = name.length() > 60 ? name.substring(0, 60) + "..." : name;
+    return shown.replaceAll("\\p{Cntrl}", "?");
+  }
+}

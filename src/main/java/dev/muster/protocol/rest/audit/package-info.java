@@ -1,0 +1,5 @@
+/** REST endpoints for the audit log. */
+@NullMarked
+package dev.muster.protocol.rest.audit;
+
+import org.jspecify.annotations.NullMarked;

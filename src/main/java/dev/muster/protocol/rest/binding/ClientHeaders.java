@@ -1,0 +1,61 @@
+package dev.muster.protocol.rest.binding;
+
+import dev.muster.protocol.http.Headers;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import dev.muster.subscriber.ClientIdentity;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Parses the name and labels that a client reports. */
+public final class ClientHeaders {
+  private ClientHeaders() {}
+
+  static @Nullable String name(RoutingContext context) {
+    String name = Headers.single(context, ApiHeader.CLIENT_NAME.headerName());
+    if (name != null && !ClientIdentity.isName(name)) {
+      throw invalid(ApiHeader.CLIENT_NAME, "must be a client name: " + ClientIdentity.NAME_RULE);
+    }
+    return name;
+  }
+
+  static Map<String, String> labels(RoutingContext context) {
+    String labels = Headers.single(context, ApiHeader.CLIENT_LABELS.headerName());
+    return labels == null
+        ? Map.of()
+        : parse(labels, rule -> invalid(ApiHeader.CLIENT_LABELS, rule));
+  }
+
+  /** Parses the {@code labels} query parameter, such as {@code team=pay,zone=eu}. */
+  public static SortedMap<String, String> labelsParameter(String text) {
+    return parse(text, rule -> ServiceException.invalidParameter("labels", rule));
+  }
+
+  private static ServiceException invalid(ApiHeader header, String rule) {
+    return new ServiceException(
+            ErrorCode.INVALID_HEADER, "The " + header.headerName() + " header " + rule + ".")
+        .with("header", header.headerName());
+  }
+
+  private static SortedMap<String, String> parse(
+      String text, Function<String, ServiceException> invalid) {
+    SortedMap<String, String> labels = new TreeMap<>();
+    if (text.isEmpty()) {
+      return labels;
+    }
+    for (String label : text.split(",", -1)) {
+      int equals = label.indexOf('=');
+      if (equals < 0) {
+        throw invalid.apply("must be a list of name=value labels, for example team=pay,zone=eu");
+      }
+      if (labels.put(label.substring(0, equals), label.substring(equals + 1)) != null) {
+        throw invalid.apply("contains a duplicate label");
+      }
+    }
+    return labels;
+  }
+}

@@ -1,0 +1,86 @@
+package dev.muster.protocol.rest.binding;
+
+import dev.muster.config.Namespaces;
+import dev.muster.coordination.CoordinationException;
+import dev.muster.coordination.CoordinationLimits;
+import dev.muster.coordination.sync.Fence;
+import dev.muster.coordination.sync.Kind;
+import dev.muster.coordination.sync.SyncKey;
+import dev.muster.protocol.http.Numbers;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import io.vertx.ext.web.RoutingContext;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses {@code Muster-Fence: orders=4711}. A lock's name may be qualified, as in {@code
+ * elections/scheduler=17} or {@code shop/locks/orders=4711}. Commas separate several tokens.
+ */
+final class FenceHeader {
+  private static final String HEADER = ApiHeader.FENCE.headerName();
+
+  private FenceHeader() {}
+
+  static List<Fence> parse(RoutingContext context, @Nullable String namespace) {
+    List<String> sent = context.request().headers().getAll(HEADER);
+    List<Fence> fences = new ArrayList<>();
+    for (String header : sent) {
+      for (String each : header.split(",", -1)) {
+        if (fences.size() == CoordinationLimits.FENCES_MAX) {
+          throw invalid(
+              "A write can have at most " + CoordinationLimits.FENCES_MAX + " fencing tokens.");
+        }
+        fences.add(fence(each.trim(), namespace));
+      }
+    }
+    return fences;
+  }
+
+  private static Fence fence(String text, @Nullable String namespace) {
+    int equals = text.indexOf('=');
+    long token = equals < 0 ? -1 : Numbers.whole(text.substring(equals + 1));
+    if (token < 0) {
+      throw invalid("Send a lock name and its token, for example 'orders=4711'.");
+    }
+    String[] parts = text.substring(0, equals).split("/", -1);
+    String of = parts.length == 3 ? parts[0] : namespace;
+    if (parts.length > 3) {
+      throw invalid("A lock must be written as 'name', 'kind/name' or 'namespace/kind/name'.");
+    }
+    if (of == null) {
+      throw invalid(
+          "This request requires the lock's namespace, for example 'shop/locks/orders=4711'.");
+    }
+    if (!Namespaces.isName(of)) {
+      throw invalid("A namespace name must be " + Namespaces.NAME_RULE + ".");
+    }
+    Kind kind = parts.length == 1 ? Kind.LOCK : Kind.of(parts[parts.length - 2]);
+    if (kind == null) {
+      throw invalid("The kind must be 'locks', 'elections' or 'semaphores'.");
+    }
+    try {
+      return new Fence(new SyncKey(of, kind, parts[parts.length - 1]), token);
+    } catch (CoordinationException noName) {
+      throw invalid(String.valueOf(noName.getMessage()));
+    }
+  }
+
+  private static ServiceException invalid(String what) {
+    return new ServiceException(
+            ErrorCode.INVALID_FENCE, "The " + HEADER + " header is invalid. " + what)
+        .with("header", HEADER);
+  }
+
+  /** Returns the error for an endpoint that would ignore the header. */
+  static ServiceException unsupported() {
+    return new ServiceException(
+            ErrorCode.FENCE_NOT_SUPPORTED,
+            "This request does not support the "
+                + HEADER
+                + " header. Fencing applies only to writes to configuration, the tree, counters,"
+                + " queues and barriers.")
+        .with("header", HEADER);
+  }
+}

@@ -1,0 +1,125 @@
+package dev.muster.protocol.rest.binding;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.muster.protocol.http.Bodies;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import io.smallrye.mutiny.Uni;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.ext.Provider;
+import java.io.InputStream;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.List;
+import org.jboss.resteasy.reactive.server.spi.ResteasyReactiveResourceInfo;
+import org.jboss.resteasy.reactive.server.spi.ServerMessageBodyReader;
+import org.jboss.resteasy.reactive.server.spi.ServerRequestContext;
+import org.jboss.resteasy.reactive.server.vertx.VertxResteasyReactiveRequestContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Binds JSON bodies to records. JAX-RS readers are synchronous, so {@link #prefetch} does the work
+ * first: it enforces size and time limits and decodes large bodies on a worker.
+ */
+@Provider
+@Consumes({MediaType.APPLICATION_JSON, MediaType.WILDCARD})
+public class JsonBodyReader implements ServerMessageBodyReader<Record> {
+  private static final String BODY = JsonBodyReader.class.getName();
+
+  private static final ClassValue<List<Component>> COMPONENTS =
+      new ClassValue<>() {
+        @Override
+        protected List<Component> computeValue(Class<?> type) {
+          return Arrays.stream(type.getRecordComponents()).map(Component::of).toList();
+        }
+      };
+
+  /** A record component as a JSON field. It is required unless it is {@code @Nullable}. */
+  public record Component(String name, Method accessor, boolean required) {
+    public static Component of(RecordComponent component) {
+      JsonProperty named = component.getAccessor().getAnnotation(JsonProperty.class);
+      component.getAccessor().setAccessible(true);
+      return new Component(
+          named == null || named.value().isEmpty() ? component.getName() : named.value(),
+          component.getAccessor(),
+          !component.getAnnotatedType().isAnnotationPresent(Nullable.class));
+    }
+  }
+
+  static Uni<Void> prefetch(
+      Endpoint.Body body, ContainerRequestContext request, RoutingContext context) {
+    request.setEntityStream(InputStream.nullInputStream());
+    Uni<?> decoded =
+        body.required()
+            ? Bodies.json(context, body.type(), body.maxBytes())
+            : Bodies.optionalJson(context, body.type());
+    return decoded
+        .invoke(
+            value -> {
+              requireFields(value, "");
+              context.put(BODY, value);
+            })
+        .replaceWithVoid();
+  }
+
+  /** Fails with {@link ErrorCode#MISSING_FIELD} if a decoded value lacks a required field. */
+  public static void requireFields(@Nullable Object value, String path) {
+    if (value instanceof List<?> list) {
+      for (int i = 0; i < list.size(); i++) {
+        requireFields(list.get(i), path + "[" + i + "]");
+      }
+    } else if (value instanceof Record) {
+      for (Component component : COMPONENTS.get(value.getClass())) {
+        String field = path.isEmpty() ? component.name : path + "." + component.name;
+        Object member;
+        try {
+          member = component.accessor.invoke(value);
+        } catch (ReflectiveOperationException e) {
+          throw new LinkageError(field, e);
+        }
+        if (member == null && component.required) {
+          throw new ServiceException(
+                  ErrorCode.MISSING_FIELD, "The field '" + field + "' is required.")
+              .with("field", field);
+        }
+        requireFields(member, field);
+      }
+    }
+  }
+
+  @Override
+  public boolean isReadable(
+      Class<?> type, Type genericType, ResteasyReactiveResourceInfo target, MediaType mediaType) {
+    return type.isRecord();
+  }
+
+  @Override
+  public boolean isReadable(
+      Class<?> type, Type genericType, Annotation[] annotations, MediaType mediaType) {
+    return type.isRecord();
+  }
+
+  @Override
+  public @Nullable Record readFrom(
+      Class<Record> type, Type genericType, MediaType mediaType, ServerRequestContext context) {
+    return ((VertxResteasyReactiveRequestContext) context).getContext().remove(BODY);
+  }
+
+  @Override
+  public Record readFrom(
+      Class<Record> type,
+      Type genericType,
+      Annotation[] annotations,
+      MediaType mediaType,
+      MultivaluedMap<String, String> headers,
+      InputStream entity) {
+    throw new UnsupportedOperationException("Reader interceptors are not supported.");
+  }
+}

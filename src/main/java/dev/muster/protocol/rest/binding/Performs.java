@@ -1,0 +1,17 @@
+package dev.muster.protocol.rest.binding;
+
+import dev.muster.service.Action;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Names the action to audit if a request is rejected before it reaches its service. Required on all
+ * methods but GET.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.METHOD)
+public @interface Performs {
+  Action value();
+}

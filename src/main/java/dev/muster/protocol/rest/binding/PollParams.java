@@ -1,0 +1,50 @@
+package dev.muster.protocol.rest.binding;
+
+import static dev.muster.protocol.rest.binding.CurrentRequest.context;
+
+import dev.muster.protocol.http.EntityTag;
+import dev.muster.protocol.http.Headers;
+import dev.muster.service.watch.ReadOptions;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.stream.Collectors;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.jboss.resteasy.reactive.RestQuery;
+import org.jspecify.annotations.Nullable;
+
+/** The parameters of a read that supports conditional requests and long polling. */
+@Accepts({ApiHeader.MIN_REVISION, ApiHeader.IF_NONE_MATCH, ApiHeader.PREFER})
+public record PollParams(
+    @Parameter(description = ReadParams.CONSISTENCY)
+        @RestQuery
+        @Schema(enumeration = {"local", "linearizable"})
+        @Nullable String consistency) {
+
+  /** Returns the options, with the wait capped at the limit. */
+  public ReadOptions options() {
+    return options(Headers.waitSeconds(context()));
+  }
+
+  private ReadOptions options(int waitSeconds) {
+    return new ReadParams(consistency)
+        .options()
+        .waitingFor(EntityTag.known(context()), Duration.ofSeconds(waitSeconds));
+  }
+
+  /** Returns the options, and fails if the wait exceeds the limit. */
+  public ReadOptions strictOptions() {
+    return options(Headers.strictWaitSeconds(context()));
+  }
+
+  /** Returns the normalized query, which distinguishes a client's subscriptions to one resource. */
+  public String view() {
+    String query = context().request().query();
+    return query == null
+        ? ""
+        : Arrays.stream(query.split("&", -1))
+            .filter(pair -> !pair.startsWith("consistency=") && !pair.startsWith("from="))
+            .sorted()
+            .collect(Collectors.joining("&"));
+  }
+}

@@ -1,0 +1,81 @@
+package dev.muster.protocol.rest.binding;
+
+import dev.muster.protocol.http.HttpCalls;
+import dev.muster.protocol.http.Query;
+import dev.muster.protocol.rest.Legacy;
+import dev.muster.service.Call;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.MultiMap;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ResourceInfo;
+import java.util.Map;
+import java.util.Set;
+import org.jboss.resteasy.reactive.server.ServerRequestFilter;
+
+/** Validates a routed request against its {@link Endpoint} before JAX-RS binds the parameters. */
+public class RequestBinder {
+  private static final String QUERY = Query.class.getName();
+
+  private final Endpoints endpoints;
+
+  RequestBinder(Endpoints endpoints) {
+    this.endpoints = endpoints;
+  }
+
+  @ServerRequestFilter
+  public Uni<Void> bind(
+      ResourceInfo resource, ContainerRequestContext request, RoutingContext context) {
+    Endpoint endpoint = endpoints.of(resource.getResourceMethod());
+    if (endpoint == null || Legacy.is(context)) {
+      return Uni.createFrom().voidItem();
+    }
+    bindQuery(endpoint, context);
+    bindHeaders(endpoint.headers(), request, context);
+    Endpoint.Body body = endpoint.body();
+    return body == null
+        ? Uni.createFrom().voidItem()
+        : JsonBodyReader.prefetch(body, request, context);
+  }
+
+  /** Returns the validated query of a routed request. */
+  public static Query query(RoutingContext context) {
+    return context.get(QUERY);
+  }
+
+  private static void bindQuery(Endpoint endpoint, RoutingContext context) {
+    Query query = Query.of(context, endpoint.query().keySet());
+    context.put(QUERY, query);
+    if (query.all().isEmpty()) {
+      return;
+    }
+    // Replaces the values that Vert.x parsed: it also splits at semicolons.
+    MultiMap bound = context.queryParams().clear();
+    endpoint
+        .query()
+        .forEach(
+            (name, parameter) -> {
+              if (query.text(name) != null) {
+                bound.add(name, parameter.normalize(query, name));
+              }
+            });
+  }
+
+  private static void bindHeaders(
+      Set<ApiHeader> accepted, ContainerRequestContext request, RoutingContext context) {
+    Call call = HttpCalls.call(context);
+    if (accepted.contains(ApiHeader.CLIENT_NAME)) {
+      call.fromClient(
+          ClientHeaders.name(context),
+          accepted.contains(ApiHeader.CLIENT_LABELS) ? ClientHeaders.labels(context) : Map.of());
+    }
+    if (context.request().headers().contains(ApiHeader.FENCE.headerName())) {
+      if (!accepted.contains(ApiHeader.FENCE)) {
+        throw FenceHeader.unsupported();
+      }
+      call.fencedBy(
+          FenceHeader.parse(
+              context, request.getUriInfo().getPathParameters().getFirst("namespace")));
+    }
+  }
+}

@@ -1,0 +1,42 @@
+package dev.muster.protocol.rest.binding;
+
+import static dev.muster.protocol.rest.binding.CurrentRequest.context;
+
+import dev.muster.protocol.http.Headers;
+import dev.muster.protocol.http.Query;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import java.util.Set;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.jboss.resteasy.reactive.RestQuery;
+import org.jspecify.annotations.Nullable;
+
+/** The parameters of a read that can also stream server-sent events. */
+@Accepts(ApiHeader.LAST_EVENT_ID)
+public record StreamParams(
+    @Parameter(description = "Starts the stream after this revision") @RestQuery
+        @Nullable Long from) {
+  /**
+   * Returns whether the client asked for a stream, and rejects parameters of the other mode.
+   *
+   * @param supported the endpoint's own parameters that apply to streams
+   */
+  public boolean isRequested(String... supported) {
+    boolean requested = Headers.wantsEvents(context());
+    if (requested) {
+      Query.of(context(), Query.names(Set.of(Query.CONSISTENCY, Query.FROM), Set.of(supported)));
+    } else if (from != null) {
+      throw new ServiceException(
+              ErrorCode.UNKNOWN_PARAMETER,
+              "The parameter 'from' requires `Accept: text/event-stream`.")
+          .with("parameter", Query.FROM);
+    }
+    return requested;
+  }
+
+  /** Returns the revision to resume after, or -1 to start now. */
+  public long after() {
+    long lastEventId = Headers.revision(context(), Headers.LAST_EVENT_ID);
+    return lastEventId >= 0 || from == null ? lastEventId : from;
+  }
+}

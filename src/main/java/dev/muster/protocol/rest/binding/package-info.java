@@ -1,0 +1,5 @@
+/** Strict binding of parameters, headers and bodies to resource methods. */
+@NullMarked
+package dev.muster.protocol.rest.binding;
+
+import org.jspecify.annotations.NullMarked;

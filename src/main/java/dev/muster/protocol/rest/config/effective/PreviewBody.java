@@ -1,0 +1,58 @@
+package dev.muster.protocol.rest.config.effective;
+
+import dev.muster.config.effective.EffectiveLimits;
+import dev.muster.config.effective.Preview;
+import dev.muster.protocol.rest.config.ItemChanges;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Changes to be tried. */
+public record PreviewBody(
+    @Nullable List<@Nullable ItemChange> changes, @Nullable Boolean appNamedLayers) {
+
+  /**
+   * A change of an item.
+   *
+   * @param contentType as of a PUT: absent for what the name stands for
+   * @param content what it would hold; absent if it would be deleted
+   */
+  public record ItemChange(
+      @Nullable String item,
+      @Nullable String contentType,
+      @Nullable String content,
+      @Nullable Boolean delete) {}
+
+  /**
+   * The changes.
+   *
+   * @throws ServiceException if they are not well-formed; their contents are not looked at
+   */
+  public List<Preview.Edit> edits() {
+    if (changes == null && appNamedLayers != null) {
+      return List.of();
+    }
+    if (changes == null) {
+      throw new ServiceException(
+              ErrorCode.MISSING_FIELD, "The field 'changes' or 'appNamedLayers' is required.")
+          .with("field", ItemChanges.FIELD);
+    }
+    if (changes.size() > EffectiveLimits.PREVIEW_CHANGES_MAX) {
+      throw ServiceException.invalidField(
+          ItemChanges.FIELD,
+          "must have at most " + EffectiveLimits.PREVIEW_CHANGES_MAX + " changes");
+    }
+    return ItemChanges.read(changes, ItemChange::item, PreviewBody::edit);
+  }
+
+  private static Preview.Edit edit(ItemChange change, String item, String field) {
+    boolean delete = change.delete != null && change.delete;
+    if (delete == (change.content != null)) {
+      throw ServiceException.invalidField(field, "must have either 'content' or 'delete': true");
+    }
+    return new Preview.Edit(
+        item,
+        change.content == null ? null : ItemChanges.text(item, change.contentType, change.content));
+  }
+}

@@ -1,0 +1,208 @@
+package dev.muster.protocol.rest.config.review;
+
+import dev.muster.config.ConfigLimits;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.MetadataChange;
+import dev.muster.config.review.ChangeRequests;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.RolloutSteps;
+import dev.muster.core.Bytes;
+import dev.muster.core.LimitExceededException;
+import dev.muster.core.Limits;
+import dev.muster.protocol.rest.config.ItemChanges;
+import dev.muster.selector.Selector;
+import dev.muster.selector.SelectorException;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The changes of a new or edited change request. */
+public record ChangeRequestBody(@Nullable List<@Nullable WantedItem> changes) {
+
+  /**
+   * A change to one item: exactly one of content, contentBase64, property and delete. Omitted
+   * metadata keeps its value.
+   *
+   * @param contentType derived from the item name if omitted
+   * @param base the revision that the change is based on; the current one if omitted
+   * @param rollout omitted to publish to all clients at once
+   */
+  public record WantedItem(
+      @Nullable String item,
+      @Nullable String contentType,
+      @Nullable String content,
+      @Nullable String contentBase64,
+      @Nullable Boolean delete,
+      @Nullable String owner,
+      @Nullable String description,
+      @Nullable Map<String, String> labels,
+      @Nullable Boolean secret,
+      @Nullable Long base,
+      @Nullable PlannedRollout rollout,
+      @Nullable PropertyChange property) {}
+
+  /**
+   * Sets or deletes one property of an existing item, preserving the rest of its text.
+   *
+   * @param line a line of the document to edit in a multi-document file
+   */
+  public record PropertyChange(
+      @Nullable String key,
+      @Nullable String value,
+      @Nullable Boolean delete,
+      @Nullable Integer line) {
+
+    private ChangeRequests.PropertyEdit edit(String field, boolean mayReveal) {
+      if (key == null || key.isEmpty() || key.length() > ConfigLimits.PROPERTY_KEY_CHARS_MAX) {
+        throw ServiceException.invalidField(
+            field + ".key",
+            "must have 1 to " + ConfigLimits.PROPERTY_KEY_CHARS_MAX + " characters");
+      }
+      if (Boolean.TRUE.equals(delete) == (value != null)) {
+        throw ServiceException.invalidField(field, "needs either 'value' or 'delete': true");
+      }
+      if (line != null && line < 1) {
+        throw ServiceException.invalidField(field + ".line", "must be at least 1");
+      }
+      if (value != null) {
+        Limits.atMost(
+            "property.value",
+            Bytes.utf8(value).length(),
+            ConfigLimits.PROPERTY_VALUE_BYTES_MAX,
+            "bytes");
+      }
+      return new ChangeRequests.PropertyEdit(key, value, line == null ? 0 : line, mayReveal);
+    }
+  }
+
+  /**
+   * The rollout that publishing starts.
+   *
+   * @param steps such as {@code 5:10m,25:1h,100}; must end with 100
+   * @param where a label selector for the canary clients
+   * @param failures how many client failures are tolerated; 0 if omitted
+   */
+  public record PlannedRollout(
+      @Nullable String steps, @Nullable String where, @Nullable Integer failures) {
+
+    static @Nullable PlannedRollout of(@Nullable RolloutPlan plan) {
+      if (plan == null) {
+        return null;
+      }
+      String where = plan.audience().where().toString();
+      return new PlannedRollout(
+          plan.steps().toString(), where.isEmpty() ? null : where, plan.failuresMax());
+    }
+
+    private RolloutPlan plan(String field) {
+      RolloutSteps parsed = steps(field);
+      if (!parsed.endsWithAll()) {
+        // The approval covers every step up to the final promotion.
+        throw ServiceException.invalidField(
+            field + ".steps", "must end with 100, for example 5:10m,25:1h,100");
+      }
+      return RolloutPlan.of(parsed, where(field), failures == null ? 0 : failures);
+    }
+
+    private RolloutSteps steps(String field) {
+      try {
+        return RolloutSteps.parse(steps == null ? "" : steps);
+      } catch (LimitExceededException outOfBounds) {
+        throw outOfBounds;
+      } catch (IllegalArgumentException malformed) {
+        throw ServiceException.invalidField(
+            field + ".steps", "is invalid: " + malformed.getMessage());
+      }
+    }
+
+    private Selector where(String field) {
+      try {
+        return where == null ? Selector.all() : Selector.parse(where);
+      } catch (SelectorException malformed) {
+        throw ServiceException.invalidField(
+            field + ".where", "is not a valid selector: " + malformed.getMessage());
+      }
+    }
+  }
+
+  /**
+   * Returns the changes, without validating their contents.
+   *
+   * @param mayReveal whether the caller may decrypt an item
+   * @throws ServiceException if the body is malformed
+   */
+  public List<ChangeRequests.Wish> wishes(Predicate<String> mayReveal) {
+    if (changes == null || changes.isEmpty()) {
+      throw new ServiceException(
+              ErrorCode.MISSING_FIELD, "Field 'changes' must list at least one item.")
+          .with("field", ItemChanges.FIELD);
+    }
+    Limits.atMost("request.items", changes.size(), ConfigLimits.REQUEST_ITEMS_MAX, "items");
+    return ItemChanges.read(
+        changes,
+        WantedItem::item,
+        (change, item, field) ->
+            new ChangeRequests.Wish(
+                item,
+                content(item, change, field),
+                metadata(change),
+                change.base,
+                plan(change, field),
+                change.property == null
+                    ? null
+                    : change.property.edit(field + ".property", mayReveal.test(item))));
+  }
+
+  private static @Nullable Content content(String item, WantedItem change, String field) {
+    Bytes data =
+        change.content != null
+            ? Bytes.utf8(change.content)
+            : change.contentBase64 != null ? bytes(change.contentBase64, field) : null;
+    boolean delete = change.delete != null && change.delete;
+    long given =
+        Stream.of(change.content, change.contentBase64, change.property)
+            .filter(Objects::nonNull)
+            .count();
+    if (given != (delete ? 0 : 1)) {
+      throw ServiceException.invalidField(
+          field, "needs exactly one of 'content', 'contentBase64', 'property' and 'delete': true");
+    }
+    if (change.content != null) {
+      return ItemChanges.text(item, change.contentType, change.content);
+    }
+    return data == null ? null : ItemChanges.content(item, change.contentType, data);
+  }
+
+  private static Bytes bytes(String base64, String field) {
+    try {
+      return Bytes.wrap(Base64.getDecoder().decode(base64));
+    } catch (IllegalArgumentException malformed) {
+      throw ServiceException.invalidField(field + ".contentBase64", "is not base64");
+    }
+  }
+
+  private static @Nullable RolloutPlan plan(WantedItem change, String field) {
+    if (change.rollout == null) {
+      return null;
+    }
+    if (change.delete != null && change.delete) {
+      throw ServiceException.invalidField(field + ".rollout", "cannot be combined with 'delete'");
+    }
+    return change.rollout.plan(field + ".rollout");
+  }
+
+  private static MetadataChange metadata(WantedItem change) {
+    return new MetadataChange(
+        change.owner,
+        change.description,
+        change.labels == null ? null : new TreeMap<>(change.labels),
+        change.secret);
+  }
+}

@@ -1,0 +1,120 @@
+package dev.muster.protocol.rest.openapi;
+
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.rest.binding.Endpoint;
+import dev.muster.protocol.rest.binding.JsonBodyReader.Component;
+import io.quarkus.smallrye.openapi.OpenApiFilter;
+import jakarta.ws.rs.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.eclipse.microprofile.openapi.OASFactory;
+import org.eclipse.microprofile.openapi.OASFilter;
+import org.eclipse.microprofile.openapi.models.Components;
+import org.eclipse.microprofile.openapi.models.OpenAPI;
+import org.eclipse.microprofile.openapi.models.Operation;
+import org.eclipse.microprofile.openapi.models.PathItem;
+import org.eclipse.microprofile.openapi.models.media.MediaType;
+import org.eclipse.microprofile.openapi.models.media.Schema;
+import org.eclipse.microprofile.openapi.models.responses.APIResponse;
+import org.jboss.jandex.ClassInfo;
+import org.jboss.jandex.IndexView;
+
+/** Completes the OpenAPI document that SmallRye derives from the resources, at build time. */
+@OpenApiFilter(stages = OpenApiFilter.RunStage.BUILD)
+public class OpenApiDocument implements OASFilter {
+  /** Every GET supports HEAD, but it is only useful for raw content. */
+  private static final Set<String> WITH_HEAD = Set.of("getConfig", "readNode");
+
+  /** Java types that the scanner finds but that are never sent. */
+  private static final String INTERNAL_TYPES =
+      "Versioned.*|HttpResult|Buffer|ByteBuf|Bytes|ConsumerRoutingContext|JsonNode(Type)?|JsonText";
+
+  private final IndexView index;
+
+  public OpenApiDocument(IndexView index) {
+    this.index = index;
+  }
+
+  @Override
+  public void filterOpenAPI(OpenAPI document) {
+    Components components = document.getComponents();
+    Map<String, Endpoint> endpoints = new HashMap<>();
+    for (ClassInfo type : index.getKnownClasses()) {
+      if (!type.name().toString().startsWith("dev.muster.")) {
+        continue;
+      }
+      if (type.hasDeclaredAnnotation(Path.class)) {
+        Endpoint.of(load(type)).forEach(endpoint -> endpoints.put(operationId(endpoint), endpoint));
+      } else if (type.isRecord() && components.getSchemas().containsKey(type.simpleName())) {
+        markRequired(components.getSchemas().get(type.simpleName()), load(type));
+      }
+    }
+    for (PathItem path : document.getPaths().getPathItems().values()) {
+      for (Operation operation : path.getOperations().values()) {
+        unwrapResults(operation, components);
+        OperationDocs.complete(
+            operation, Objects.requireNonNull(endpoints.get(operation.getOperationId())));
+      }
+      if (path.getGET() != null && WITH_HEAD.contains(path.getGET().getOperationId())) {
+        path.setHEAD(OperationDocs.head(path.getGET()));
+      }
+    }
+    List.copyOf(components.getSchemas().keySet()).stream()
+        .filter(name -> name.matches(INTERNAL_TYPES))
+        .forEach(components::removeSchema);
+    SharedComponents.addTo(components);
+    document.addSecurityRequirement(
+        OASFactory.createSecurityRequirement().addScheme(SharedComponents.BEARER));
+  }
+
+  private static String operationId(Endpoint endpoint) {
+    return endpoint
+        .method()
+        .getAnnotation(org.eclipse.microprofile.openapi.annotations.Operation.class)
+        .operationId();
+  }
+
+  /** Only the value of a {@code Versioned} is in the body. The rest goes into headers. */
+  private static void unwrapResults(Operation operation, Components components) {
+    for (APIResponse response : operation.getResponses().getAPIResponses().values()) {
+      MediaType json =
+          response.getContent() == null
+              ? null
+              : response.getContent().getMediaType(HttpResult.JSON);
+      if (json != null && json.getSchema() != null) {
+        String name = String.valueOf(json.getSchema().getRef()).replaceAll(".*/", "");
+        Schema wrapper = components.getSchemas().get(name);
+        if (wrapper != null && name.startsWith("Versioned")) {
+          json.setSchema(wrapper.getProperties().get("value"));
+        }
+      }
+    }
+  }
+
+  /** Requires the components that are not nullable, unless the record only shares the name. */
+  private static void markRequired(Schema schema, Class<?> record) {
+    List<Component> components =
+        Arrays.stream(record.getRecordComponents()).map(Component::of).toList();
+    Set<String> names = components.stream().map(Component::name).collect(Collectors.toSet());
+    if (schema.getProperties() != null && names.equals(schema.getProperties().keySet())) {
+      Set<String> required =
+          new LinkedHashSet<>(Objects.requireNonNullElse(schema.getRequired(), List.of()));
+      components.stream().filter(Component::required).map(Component::name).forEach(required::add);
+      schema.setRequired(required.isEmpty() ? null : List.copyOf(required));
+    }
+  }
+
+  private static Class<?> load(ClassInfo type) {
+    try {
+      return Class.forName(type.name().toString(), false, OpenApiDocument.class.getClassLoader());
+    } catch (ClassNotFoundException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}

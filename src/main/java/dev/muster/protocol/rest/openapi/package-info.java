@@ -1,0 +1,5 @@
+/** Derives the OpenAPI document from the resources. */
+@NullMarked
+package dev.muster.protocol.rest.openapi;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,40 @@
+package dev.muster.protocol.rest.session;
+
+import dev.muster.protocol.http.Headers;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import dev.muster.session.SessionId;
+import io.vertx.ext.web.RoutingContext;
+import org.jspecify.annotations.Nullable;
+
+/** Session ids and secrets in requests. */
+public final class SessionSecrets {
+  public static final String HEADER = "Muster-Session-Secret";
+
+  private SessionSecrets() {}
+
+  /** The secret that the request carries. */
+  public static String of(RoutingContext context) {
+    String secret = Headers.single(context, HEADER);
+    if (secret == null) {
+      throw new ServiceException(
+              ErrorCode.INVALID_SECRET,
+              "The "
+                  + HEADER
+                  + " header is missing. Send the secret returned when the session was opened.")
+          .with("header", HEADER);
+    }
+    return secret;
+  }
+
+  /** A session's id. What cannot be one names no session that exists. */
+  public static long id(@Nullable String text) {
+    return SessionId.parse(text == null ? "" : text)
+        .orElseThrow(
+            () ->
+                new ServiceException(
+                    ErrorCode.UNKNOWN_SESSION,
+                    "A session id must be 1 to 16 lowercase hexadecimal digits, as returned"
+                        + " when the session was opened."));
+  }
+}

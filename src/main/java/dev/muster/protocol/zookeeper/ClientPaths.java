@@ -1,0 +1,81 @@
+package dev.muster.protocol.zookeeper;
+
+import dev.muster.config.Namespaces;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.discovery.InstanceKey;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates between the paths that clients use and the paths in the tree.
+ *
+ * <p>They differ in two places. The leader deletes unknown children of {@code /history}, and
+ * discovery parses every {@code /services/a/b/c} as an instance. A client's own nodes there are
+ * stored under an escaped name, which both ignore in every version of Muster.
+ */
+final class ClientPaths {
+  static final Path HISTORY = Path.of("/history");
+
+  /** Starts with a dot, which no instance id does. Stored in the tree, so it cannot change. */
+  private static final String ESCAPE = ".zk-";
+
+  /** Names that look escaped are escaped again, so that no two paths share a node. */
+  private static final Pattern HISTORY_NAME =
+      Pattern.compile("(?:" + Pattern.quote(ESCAPE) + ")*+" + HISTORY.name());
+
+  private ClientPaths() {}
+
+  /** Returns the tree path for a path in a request, or null if it is invalid. */
+  static @Nullable Path resolve(State state, @Nullable String text) {
+    Path path = text == null ? null : Names.parse(text);
+    return path == null ? null : toTree(state, path);
+  }
+
+  static Path toTree(State state, Path path) {
+    int index = escapableSegment(path);
+    if (index < 0 || (index == InstanceKey.SERVICE_DEPTH && isNamespace(state, path.segment(1)))) {
+      return path;
+    }
+    return replace(path, index, ESCAPE + path.segment(index));
+  }
+
+  static Path toClient(Path path) {
+    if (!isEscaped(path)) {
+      return path;
+    }
+    int index = escapableSegment(path);
+    return replace(path, index, path.segment(index).substring(ESCAPE.length()));
+  }
+
+  static boolean isEscaped(Path path) {
+    int index = escapableSegment(path);
+    return index >= 0 && path.segment(index).startsWith(ESCAPE);
+  }
+
+  static boolean isNamespace(State state, String name) {
+    return Namespaces.isName(name) && Namespaces.exists(state, name);
+  }
+
+  /** Returns whether the path is one of the two that hold both namespaces and clients' nodes. */
+  static boolean isSharedRoot(Path path) {
+    return path.equals(Namespaces.CONFIG) || path.equals(InstanceKey.SERVICES);
+  }
+
+  /** Returns the index of the segment that may need escaping, or -1. */
+  private static int escapableSegment(Path path) {
+    if (path.isAtOrUnder(InstanceKey.SERVICES)) {
+      return path.depth() > InstanceKey.SERVICE_DEPTH ? InstanceKey.SERVICE_DEPTH : -1;
+    }
+    String top = path.isRoot() ? "" : path.segment(0);
+    return top.endsWith(HISTORY.name()) && HISTORY_NAME.matcher(top).matches() ? 0 : -1;
+  }
+
+  private static Path replace(Path path, int index, String name) {
+    Path replaced = path.ancestor(index).beginning(name);
+    for (String below : path.segments().subList(index + 1, path.depth())) {
+      replaced = replaced.beginning(below);
+    }
+    return replaced;
+  }
+}

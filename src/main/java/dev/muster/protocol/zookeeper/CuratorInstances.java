@@ -1,0 +1,217 @@
+package dev.muster.protocol.zookeeper;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.core.Bytes;
+import dev.muster.core.Limits;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.Stat;
+import dev.muster.core.State;
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.Health;
+import dev.muster.discovery.Instance;
+import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.InstanceStatus;
+import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.Port;
+import dev.muster.discovery.Presence;
+import dev.muster.discovery.Registration;
+import dev.muster.discovery.ServiceSettings;
+import dev.muster.discovery.StoredInstance;
+import dev.muster.watch.Scope;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The instances of services as Curator's discovery writes and reads them: the JSON of its {@code
+ * ServiceInstance}. What it has more than ours is kept beside it, for those who look for it.
+ */
+final class CuratorInstances {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private static final String ADDRESS = "address";
+  private static final String PORT = "port";
+  private static final String SSL_PORT = "sslPort";
+  private static final String PAYLOAD = "payload";
+  private static final String ENABLED = "enabled";
+
+  /** The name that {@code sslPort} has among our ports. */
+  private static final String HTTPS = "https";
+
+  /**
+   * Added to the version while a weight rule changes {@code enabled}. Curator's caches ignore new
+   * data with the same version, and a rule does not write to the instance's node.
+   */
+  private static final int OVERRIDDEN_VERSION_OFFSET = 1 << 30;
+
+  private CuratorInstances() {}
+
+  // ---- what clients write
+
+  /**
+   * An instance that a client has written.
+   *
+   * @param stored the form that the catalog keeps
+   */
+  record Written(Instance instance, Bytes stored) {}
+
+  /**
+   * Reads an instance.
+   *
+   * @throws InvalidInstanceException saying why it is none
+   * @throws dev.muster.core.LimitExceededException naming the limit
+   */
+  static Written read(byte @Nullable [] data) {
+    Limits.atMost(
+        "instance.json",
+        data == null ? 0 : data.length,
+        ZooKeeperLimits.INSTANCE_BYTES_MAX,
+        "bytes");
+    String text = data == null ? "" : new String(data, StandardCharsets.UTF_8);
+    Instance instance = instance(parse(text));
+    return new Written(
+        instance,
+        StoredInstance.encode(new Registration(instance, new Presence.Persistent()), text));
+  }
+
+  private static ObjectNode parse(String text) {
+    try {
+      if (JSON.readTree(text) instanceof ObjectNode json) {
+        return json;
+      }
+      throw new InvalidInstanceException("data", "must be a JSON object in Curator's format");
+    } catch (JsonProcessingException malformed) {
+      throw new InvalidInstanceException("data", malformed.getOriginalMessage());
+    }
+  }
+
+  private static Instance instance(JsonNode json) {
+    Integer secure = port(json, SSL_PORT);
+    Integer port = port(json, PORT);
+    if (port == null) {
+      port = secure;
+    }
+    if (port == null) {
+      throw new InvalidInstanceException(PORT, "is required unless sslPort is set");
+    }
+    return new Instance(
+        json.path(ADDRESS).asText(),
+        port,
+        secure == null ? List.of() : List.of(new Port(HTTPS, secure, null)),
+        json.path(ENABLED).asBoolean(true) ? DiscoveryLimits.WEIGHT_DEFAULT : 0,
+        null,
+        null,
+        null,
+        Collections.emptySortedSet(),
+        metadata(json.path(PAYLOAD)));
+  }
+
+  private static @Nullable Integer port(JsonNode json, String field) {
+    return json.path(field).isNumber() ? json.path(field).asInt() : null;
+  }
+
+  /** The plain values of the payload, or of what it calls its metadata, as Spring's does. */
+  private static SortedMap<String, String> metadata(JsonNode payload) {
+    JsonNode values = payload.path("metadata").isObject() ? payload.path("metadata") : payload;
+    SortedMap<String, String> metadata = new TreeMap<>();
+    values
+        .properties()
+        .forEach(
+            value -> {
+              if (value.getValue().isValueNode()
+                  && !value.getValue().isNull()
+                  && !value.getKey().equals("@class")) {
+                metadata.put(value.getKey(), value.getValue().asText());
+              }
+            });
+    return Collections.unmodifiableSortedMap(metadata);
+  }
+
+  // ---- what clients read
+
+  /**
+   * The node as clients see it. An instance that gets no traffic is one that is not enabled, so
+   * what is known of its health is part of its data here, and of the version of that.
+   */
+  static Node shown(State state, Path path, Node node) {
+    if (!InstanceKey.isInstance(path)) {
+      return node;
+    }
+    Node service = state.tree().find(path.parent());
+    Node settings = ServiceSettings.node(service);
+    Instance instance = StoredInstance.decode(node.data());
+    boolean hasWeight = ServiceSettings.of(service).weight(path.name(), instance) > 0;
+    boolean isOverridden = hasWeight != (instance.weight() > 0);
+    boolean isEnabled = hasWeight && InstanceStatus.isServed(node, Health.WARNING);
+    Stat stat = node.stat();
+    Stat newest =
+        settings != null && settings.stat().modifiedRevision() > stat.modifiedRevision()
+            ? settings.stat()
+            : stat;
+    return Node.assemble(
+        Bytes.utf8(write(path, node, instance, isEnabled)),
+        node.attributes(),
+        new Stat(
+            stat.createdRevision(),
+            stat.createdMillis(),
+            newest.modifiedRevision(),
+            newest.modifiedMillis(),
+            stat.childrenRevision(),
+            stat.childrenMillis(),
+            stat.subtreeRevision(),
+            stat.version()
+                + stat.attributesVersion()
+                + (isOverridden ? OVERRIDDEN_VERSION_OFFSET : 0),
+            stat.attributesVersion(),
+            stat.childrenCreated(),
+            stat.life()),
+        node.children());
+  }
+
+  /** Returns whether the path holds a service's settings, which include its weight rules. */
+  static boolean isSettings(Path path) {
+    return path.depth() == InstanceKey.SERVICE_DEPTH + 1
+        && path.isAtOrUnder(InstanceKey.SERVICES)
+        && path.name().equals(ServiceSettings.NODE);
+  }
+
+  /** Returns whether the path is an instance whose weight rules may be newer than the revision. */
+  static boolean mayHaveNewRules(State state, @Nullable Path path, long revision) {
+    // Deleted settings leave no trace of their own, so any later change of children counts.
+    return path != null
+        && InstanceKey.isInstance(path)
+        && Scope.NODE.lastTouched(state, path.parent().child(ServiceSettings.NODE)) > revision;
+  }
+
+  private static String write(Path path, Node node, Instance instance, boolean isEnabled) {
+    String original = StoredInstance.original(node.data());
+    if (original == null) {
+      return translate(path, node, instance).put(ENABLED, isEnabled).toString();
+    }
+    ObjectNode json = parse(original);
+    // An instance that disabled itself stays disabled, whatever the rules say.
+    return isEnabled || !json.path(ENABLED).asBoolean(true)
+        ? original
+        : json.put(ENABLED, false).toString();
+  }
+
+  private static ObjectNode translate(Path path, Node node, Instance instance) {
+    return JSON.createObjectNode()
+        .put("name", path.parent().name())
+        .put("id", path.name())
+        .put(ADDRESS, instance.address())
+        .put(PORT, instance.port())
+        .put(SSL_PORT, instance.port(HTTPS))
+        .putNull(PAYLOAD) // it would have to be of the class that the reader expects
+        .put("registrationTimeUTC", node.stat().createdMillis())
+        .put("serviceType", node.stat().life().isEphemeral() ? "DYNAMIC" : "PERMANENT")
+        .putNull("uriSpec");
+  }
+}

@@ -1,0 +1,272 @@
+package dev.muster.protocol.zookeeper;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import dev.muster.codec.Version;
+import dev.muster.core.Session;
+import dev.muster.core.State;
+import dev.muster.ledger.ClusterStatus;
+import java.lang.management.ManagementFactory;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers the words of four letters that ZooKeeper's operators, and their tools, send instead of a
+ * connection's first frame. The texts are laid out as there, for they are read by programs.
+ *
+ * @see <a href="https://zookeeper.apache.org/doc/r3.9.3/zookeeperAdmin.html#sc_4lw">The four letter
+ *     words</a>
+ */
+final class FourLetterWords {
+  private static final String EVERY = "*";
+
+  /** Tools want to see one that they know. */
+  private static final String VERSION = "3.9.0-muster-" + Version.CURRENT;
+
+  private static final Set<String> KNOWN =
+      Set.of(
+          "conf", "cons", "crst", "dump", "envi", "isro", "mntr", "ruok", "srst", "srvr", "stat",
+          "wchc", "wchp", "wchs");
+
+  private final ServerContext door;
+
+  FourLetterWords(ServerContext door) {
+    this.door = door;
+  }
+
+  /** Whether something can be allowed. */
+  static boolean isKnown(String word) {
+    return KNOWN.contains(word) || word.equals(EVERY);
+  }
+
+  /** The answer; absent if this is not a word, but the length of a frame. */
+  @Nullable String answer(String word) {
+    if (!KNOWN.contains(word)) {
+      return null;
+    }
+    Set<String> allowed = door.settings().words();
+    // By isro, clients of a read-only server look for another one.
+    boolean isNeeded = word.equals("isro") && door.settings().readOnlyMode();
+    if (!isNeeded && !allowed.contains(word) && !allowed.contains(EVERY)) {
+      return word + " is not executed because it is not in the whitelist.\n";
+    }
+    return switch (word) {
+      case "ruok" -> "imok";
+      case "isro" -> door.isReadOnly() ? "ro" : "rw";
+      case "srvr" -> version() + server();
+      case "stat" -> version() + "Clients:\n" + connections(false) + "\n" + server();
+      case "cons" -> connections(true) + "\n";
+      case "mntr" -> monitor();
+      case "conf" -> configuration();
+      case "envi" -> environment();
+      case "dump" -> ephemerals();
+      case "wchs" -> watches();
+      case "wchc" -> watchesBySession();
+      case "wchp" -> watchesByPath();
+      default -> {
+        door.figures().reset();
+        yield word.equals("srst") ? "Server stats reset.\n" : "Connection stats reset.\n";
+      }
+    };
+  }
+
+  private String version() {
+    return "Zookeeper version: "
+        + VERSION
+        + ", built on Muster\n"
+        + (door.isReadOnly() ? "READ-ONLY mode; serving only read-only clients\n" : "");
+  }
+
+  private String mode() {
+    if (door.isReadOnly()) {
+      return "read-only";
+    }
+    ClusterStatus status = door.ledger().status();
+    if (status.members().size() <= 1) {
+      return "standalone";
+    }
+    return status.isLeader() ? "leader" : "follower";
+  }
+
+  private String server() {
+    ServerStats figures = door.figures();
+    State state = door.view().state();
+    return String.format(
+            Locale.ROOT,
+            "Latency min/avg/max: %d/%.4f/%d\n",
+            figures.leastMillis(),
+            figures.averageMillis(),
+            figures.mostMillis())
+        + "Received: %d\nSent: %d\nConnections: %d\nOutstanding: %d\n"
+            .formatted(
+                figures.requests(),
+                figures.answers(),
+                door.connections().size(),
+                figures.outstanding())
+        + "Zxid: 0x%x\nMode: %s\nNode count: %d\n"
+            .formatted(state.revision(), mode(), state.tree().root().subtreeNodes());
+  }
+
+  private String connections(boolean withSessions) {
+    StringBuilder text = new StringBuilder();
+    for (Connection connection : door.connections()) {
+      Connection.Held held = connection.held();
+      text.append(" /").append(connection.remote()).append("[1](");
+      long received = connection.received();
+      long sent = Math.min(received, connection.sent());
+      text.append("queued=%d,recved=%d,sent=%d".formatted(received - sent, received, sent));
+      if (withSessions && held != null) {
+        text.append(",sid=0x%x,to=%d".formatted(held.session(), held.timeoutMillis()));
+      }
+      text.append(")\n");
+    }
+    return text.toString();
+  }
+
+  private String monitor() {
+    ServerStats figures = door.figures();
+    State state = door.view().state();
+    ClusterStatus status = door.ledger().status();
+    Map<String, Object> values = new LinkedHashMap<>();
+    values.put("version", VERSION);
+    values.put("server_state", mode());
+    values.put("min_latency", figures.leastMillis());
+    values.put("avg_latency", String.format(Locale.ROOT, "%.4f", figures.averageMillis()));
+    values.put("max_latency", figures.mostMillis());
+    values.put("packets_received", figures.requests());
+    values.put("packets_sent", figures.answers());
+    values.put("num_alive_connections", door.connections().size());
+    values.put("outstanding_requests", figures.outstanding());
+    values.put("znode_count", state.tree().root().subtreeNodes());
+    values.put("watch_count", door.view().watching(Watches::count));
+    values.put(
+        "ephemerals_count",
+        state.sessions().values().stream().mapToLong(each -> each.ephemerals().size()).sum());
+    values.put("approximate_data_size", state.tree().root().subtreeBytes());
+    values.put("global_sessions", state.sessions().size());
+    values.put("uptime", ManagementFactory.getRuntimeMXBean().getUptime());
+    if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
+      values.put("open_file_descriptor_count", unix.getOpenFileDescriptorCount());
+      values.put("max_file_descriptor_count", unix.getMaxFileDescriptorCount());
+    }
+    values.putAll(ensembleMetrics(status));
+    StringBuilder text = new StringBuilder();
+    values.forEach((key, value) -> text.append("zk_" + key + "\t" + value + "\n"));
+    return text.toString();
+  }
+
+  /** Returns the {@code mntr} keys that only members of an ensemble report. */
+  static Map<String, Object> ensembleMetrics(ClusterStatus status) {
+    Map<String, Object> values = new LinkedHashMap<>();
+    int members = status.members().size();
+    if (members <= 1) {
+      return values;
+    }
+    values.put("quorum_size", members); // ZooKeeper reports the voters, not the majority
+    if (status.isLeader()) {
+      long followers =
+          status.members().stream().filter(ClusterStatus.Member::reachable).count() - 1;
+      values.put("learners", members - 1);
+      values.put("followers", followers);
+      values.put("synced_followers", followers);
+      // Exporters expect these. Every member votes, and the leader has no queue for syncs.
+      values.put("synced_non_voting_followers", 0);
+      values.put("synced_observers", 0);
+      values.put("pending_syncs", 0);
+    }
+    return values;
+  }
+
+  private String configuration() {
+    ZooKeeperSettings settings = door.settings();
+    return "clientPort=%d\ntickTime=%d\nmaxClientCnxns=%d\n"
+            .formatted(settings.port(), settings.tickMillis(), settings.connectionsPerAddressMax())
+        + "minSessionTimeout=%d\nmaxSessionTimeout=%d\n"
+            .formatted(settings.negotiate(0), settings.negotiate(Integer.MAX_VALUE));
+  }
+
+  private static String environment() {
+    StringBuilder text = new StringBuilder("Environment:\nzookeeper.version=" + VERSION + "\n");
+    for (String name : new String[] {"java.version", "java.vendor", "os.name", "os.arch"}) {
+      text.append(name).append('=').append(System.getProperty(name)).append('\n');
+    }
+    return text.toString();
+  }
+
+  private String ephemerals() {
+    StringBuilder text = new StringBuilder();
+    int owners = 0;
+    Visitor anybody = Visitor.at("", null, door.visitors()); // nobody says who asks
+    for (Session session : door.view().state().sessions().values()) {
+      if (!session.ephemerals().isEmpty()) {
+        owners++;
+        text.append("0x%x:\n".formatted(session.id()));
+        session.ephemerals().stream()
+            .filter(anybody::sees)
+            .map(ClientPaths::toClient)
+            .forEach(path -> text.append('\t').append(path).append('\n'));
+      }
+    }
+    return "Sessions with Ephemerals (%d):\n".formatted(owners) + text;
+  }
+
+  private String watches() {
+    return door.view()
+        .watching(
+            watches ->
+                String.format(
+                    Locale.ROOT,
+                    "%d connections watching %d paths\nTotal watches:%d\n",
+                    watches.watchers().size(),
+                    watches.byPath().size(),
+                    watches.count()));
+  }
+
+  private String watchesByPath() {
+    StringBuilder text = new StringBuilder();
+    sessionsByPath()
+        .forEach(
+            (path, sessions) -> {
+              text.append(path).append('\n');
+              sessions.forEach(session -> text.append("\t0x%x\n".formatted(session)));
+            });
+    return text.toString();
+  }
+
+  private String watchesBySession() {
+    Map<Long, Set<String>> paths = new TreeMap<>();
+    sessionsByPath()
+        .forEach(
+            (path, sessions) ->
+                sessions.forEach(
+                    session -> paths.computeIfAbsent(session, first -> new TreeSet<>()).add(path)));
+    StringBuilder text = new StringBuilder();
+    paths.forEach(
+        (session, watched) -> {
+          text.append("0x%x\n".formatted(session));
+          watched.forEach(path -> text.append('\t').append(path).append('\n'));
+        });
+    return text.toString();
+  }
+
+  private Map<String, Set<Long>> sessionsByPath() {
+    return door.view()
+        .watching(
+            watches -> {
+              Map<String, Set<Long>> sessions = new TreeMap<>();
+              watches
+                  .byPath()
+                  .forEach(
+                      (path, watchers) -> {
+                        Set<Long> ids = new TreeSet<>();
+                        watchers.forEach(watcher -> ids.add(watcher.session()));
+                        sessions.put(path, ids);
+                      });
+              return sessions;
+            });
+  }
+}

@@ -1,0 +1,153 @@
+package dev.muster.protocol.zookeeper;
+
+import dev.muster.core.Limits;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Who watches which paths, for one sort of event. Not for use by several threads.
+ *
+ * @param <W> who watches
+ */
+final class WatchTable<W> {
+  private final Map<String, Map<W, Integer>> byPath = new HashMap<>();
+  private final Map<W, Set<String>> byWatcher = new HashMap<>();
+
+  /** While there are none, nobody looks at the ancestors of what has changed. */
+  private int recursive;
+
+  /**
+   * Adds a watch.
+   *
+   * @throws RequestException if the watcher has as many as it may, or the path is too long
+   */
+  void add(String path, W watcher, int mode) {
+    if (path.length() > Limits.PATH_BYTES_MAX) { // there can be no such node
+      throw new RequestException(KeeperCode.BAD_ARGUMENTS);
+    }
+    if (byWatcher.getOrDefault(watcher, Set.of()).size() >= ZooKeeperLimits.WATCHED_PATHS_MAX) {
+      throw new RequestException(KeeperCode.QUOTA_EXCEEDED);
+    }
+    int before =
+        byPath.computeIfAbsent(path, unwatched -> new LinkedHashMap<>(4)).getOrDefault(watcher, 0);
+    set(path, watcher, before, before | mode);
+  }
+
+  /** Removes the modes; false if the watcher had none of them there. */
+  boolean remove(String path, W watcher, int modes) {
+    int before = modes(path, watcher);
+    set(path, watcher, before, before & ~modes);
+    return (before & modes) != 0;
+  }
+
+  int modes(String path, W watcher) {
+    return byPath.getOrDefault(path, Map.of()).getOrDefault(watcher, 0);
+  }
+
+  private void set(String path, W watcher, int before, int after) {
+    if (before == after) {
+      return;
+    }
+    count(before, after);
+    Map<W, Integer> watchers = byPath.get(path);
+    if (watchers == null) {
+      return;
+    }
+    if (after != 0) {
+      watchers.put(watcher, after);
+      byWatcher.computeIfAbsent(watcher, idle -> new HashSet<>()).add(path);
+      return;
+    }
+    watchers.remove(watcher);
+    if (watchers.isEmpty()) {
+      byPath.remove(path);
+    }
+    forget(path, watcher);
+  }
+
+  private void count(int before, int after) {
+    recursive += (after & WatchMode.RECURSIVE) / WatchMode.RECURSIVE;
+    recursive -= (before & WatchMode.RECURSIVE) / WatchMode.RECURSIVE;
+  }
+
+  private void forget(String path, W watcher) {
+    Set<String> paths = byWatcher.get(watcher);
+    if (paths != null) {
+      paths.remove(path);
+      if (paths.isEmpty()) {
+        byWatcher.remove(watcher);
+      }
+    }
+  }
+
+  void removeAll(W watcher) {
+    for (String path : Set.copyOf(byWatcher.getOrDefault(watcher, Set.of()))) {
+      remove(path, watcher, WatchMode.ANY);
+    }
+  }
+
+  /**
+   * Who is to be told that something happened at the path; those that watched for once are gone.
+   */
+  Set<W> trigger(String path) {
+    Set<W> told = new LinkedHashSet<>();
+    Map<W, Integer> here = byPath.get(path);
+    if (here != null) {
+      Iterator<Map.Entry<W, Integer>> each = here.entrySet().iterator();
+      while (each.hasNext()) {
+        Map.Entry<W, Integer> watcher = each.next();
+        told.add(watcher.getKey());
+        int left = watcher.getValue() & ~WatchMode.ONCE;
+        if (left == 0) {
+          forget(path, watcher.getKey());
+          each.remove();
+        } else {
+          watcher.setValue(left);
+        }
+      }
+      if (here.isEmpty()) {
+        byPath.remove(path);
+      }
+    }
+    if (recursive > 0) {
+      for (int end = path.lastIndexOf('/'); end >= 0 && path.length() > 1; ) {
+        addRecursive(end == 0 ? "/" : path.substring(0, end), told);
+        end = end == 0 ? -1 : path.lastIndexOf('/', end - 1);
+      }
+    }
+    return told;
+  }
+
+  private void addRecursive(String ancestor, Set<W> told) {
+    byPath
+        .getOrDefault(ancestor, Map.of())
+        .forEach(
+            (watcher, modes) -> {
+              if ((modes & WatchMode.RECURSIVE) != 0) {
+                told.add(watcher);
+              }
+            });
+  }
+
+  boolean isEmpty() {
+    return byWatcher.isEmpty();
+  }
+
+  int size() {
+    return byPath.values().stream().mapToInt(Map::size).sum();
+  }
+
+  /** Everybody who watches anything. */
+  Set<W> watchers() {
+    return Set.copyOf(byWatcher.keySet());
+  }
+
+  Map<String, Map<W, Integer>> byPath() {
+    return byPath;
+  }
+}

@@ -1,0 +1,137 @@
+package dev.muster.protocol.zookeeper;
+
+import dev.muster.core.Limits;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * How this door is set.
+ *
+ * @param address to listen on
+ * @param port 0 for any that is free
+ * @param tickMillis what session timeouts are measured by: a client may have 2 to 20 ticks
+ * @param frameBytesMax of a request; longer ones end the connection ({@code jute.maxbuffer} there)
+ * @param connectionsPerAddressMax 0 for any number
+ * @param sessionMillisMin the shortest time to live of a session; 0 for 2 ticks
+ * @param sessionMillisMax the longest; 0 for 20 ticks
+ * @param superUser {@code name:hash} of whom access control lists do not hold for, as ZooKeeper's
+ *     {@code superDigest}
+ * @param enforcesQuotas whether writes that pass a hard quota are refused
+ * @param readOnlyMode whether clients that are content with that may read while there is no
+ *     majority
+ * @param words those of four letters that are answered; {@code *} for all
+ */
+public record ZooKeeperSettings(
+    String address,
+    int port,
+    int tickMillis,
+    int sessionMillisMin,
+    int sessionMillisMax,
+    int frameBytesMax,
+    int connectionsPerAddressMax,
+    Optional<String> superUser,
+    boolean enforcesQuotas,
+    boolean readOnlyMode,
+    Set<String> words) {
+
+  /** A SHA-1 has 20 bytes, which are 28 characters of Base64. */
+  private static final Pattern SUPER_USER = Pattern.compile("[^:]+:[A-Za-z0-9+/]{27}=");
+
+  /**
+   * Settings as operators write them.
+   *
+   * @throws IllegalArgumentException saying what is wrong
+   */
+  public static ZooKeeperSettings of(
+      String address,
+      int port,
+      Duration tick,
+      Optional<Duration> sessionMin,
+      Optional<Duration> sessionMax,
+      int frameBytesMax,
+      int connectionsPerAddressMax,
+      Optional<String> superUser,
+      boolean enforcesQuotas,
+      boolean readOnlyMode,
+      Set<String> words) {
+    between("port", port, 0, 65_535);
+    long tickMillis = tick.toMillis();
+    if (tickMillis < ZooKeeperLimits.TICK_MILLIS_MIN
+        || tickMillis > ZooKeeperLimits.TICK_MILLIS_MAX) {
+      throw new IllegalArgumentException(
+          "muster.zookeeper.tick is %d ms, but must be %d to %d ms, for example 2000ms."
+                  .formatted(
+                      tickMillis, ZooKeeperLimits.TICK_MILLIS_MIN, ZooKeeperLimits.TICK_MILLIS_MAX)
+              + " A value without a unit is in seconds.");
+    }
+    between(
+        "request-bytes",
+        frameBytesMax,
+        ZooKeeperLimits.FRAME_BYTES_MIN,
+        ZooKeeperLimits.FRAME_BYTES_MAX);
+    between("connections-per-address", connectionsPerAddressMax, 0, Integer.MAX_VALUE);
+    for (String word : words) {
+      if (!FourLetterWords.isKnown(word)) {
+        throw new IllegalArgumentException(
+            "muster.zookeeper.words contains the unknown command '"
+                + word
+                + "'. Use * to allow all commands.");
+      }
+    }
+    if (superUser.isPresent() && !SUPER_USER.matcher(superUser.get()).matches()) {
+      throw new IllegalArgumentException(
+          "muster.zookeeper.super-user must be name:hash, where hash is the Base64 SHA-1 of"
+              + " name:password.");
+    }
+    return new ZooKeeperSettings(
+        address,
+        port,
+        (int) tickMillis,
+        millis("min-session-timeout", sessionMin),
+        millis("max-session-timeout", sessionMax),
+        frameBytesMax,
+        connectionsPerAddressMax,
+        superUser,
+        enforcesQuotas,
+        readOnlyMode,
+        words);
+  }
+
+  private static int millis(String name, Optional<Duration> timeout) {
+    if (timeout.isEmpty()) {
+      return 0;
+    }
+    long millis = timeout.get().toMillis();
+    if (millis < Limits.SESSION_TTL_MILLIS_MIN || millis > Limits.SESSION_TTL_MILLIS_MAX) {
+      throw new IllegalArgumentException(
+          "muster.zookeeper.%s is %d ms, but must be %d to %d ms."
+              .formatted(
+                  name, millis, Limits.SESSION_TTL_MILLIS_MIN, Limits.SESSION_TTL_MILLIS_MAX));
+    }
+    return (int) millis;
+  }
+
+  private static void between(String name, long value, long min, long max) {
+    if (value < min || value > max) {
+      throw new IllegalArgumentException(
+          "muster.zookeeper.%s is %d, but must be %d to %d.".formatted(name, value, min, max));
+    }
+  }
+
+  /** The time to live that a session gets whose client wishes for this one. */
+  int negotiate(int wishedMillis) {
+    long shortest =
+        sessionMillisMin > 0
+            ? sessionMillisMin
+            : (long) tickMillis * ZooKeeperLimits.SESSION_TICKS_MIN;
+    long longest =
+        sessionMillisMax > 0
+            ? sessionMillisMax
+            : (long) tickMillis * ZooKeeperLimits.SESSION_TICKS_MAX;
+    long least = Math.max(shortest, Limits.SESSION_TTL_MILLIS_MIN);
+    long most = Math.max(longest, least);
+    return (int) Math.min(Math.max(wishedMillis, least), most);
+  }
+}

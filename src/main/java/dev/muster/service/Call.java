@@ -1,0 +1,203 @@
+package dev.muster.service;
+
+import dev.muster.access.Address;
+import dev.muster.access.Identity;
+import dev.muster.access.Verb;
+import dev.muster.audit.Act;
+import dev.muster.config.item.Publication;
+import dev.muster.coordination.sync.Fence;
+import dev.muster.coordination.sync.FencedLedger;
+import dev.muster.coordination.sync.SyncKey;
+import dev.muster.ledger.Ledger;
+import io.smallrye.mutiny.Uni;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One request from any protocol. An adapter creates and authenticates it, then passes it to a
+ * service, which runs its work through {@link #perform}.
+ */
+public final class Call {
+  private final Policy policy;
+  private volatile Caller caller;
+  private Supplier<Identity> credentials;
+  private @Nullable Address auditSubject;
+  private String declaredAuthor = "";
+  private String message = "";
+  private List<Fence> fences = List.of();
+  private volatile @Nullable ServiceOperation operation;
+  private volatile @Nullable Act act;
+  private volatile boolean revealedSecret;
+  private volatile Duration waited = Duration.ZERO;
+
+  public Call(Policy policy, Caller caller) {
+    this.policy = policy;
+    this.caller = caller;
+    this.credentials = caller::identity;
+  }
+
+  // For adapters
+
+  /**
+   * Sets the caller's identity.
+   *
+   * @param newCredentials throws if the credentials are invalid; evaluated again after a wait
+   */
+  public Call authenticate(Supplier<Identity> newCredentials) {
+    credentials = newCredentials;
+    Caller before = caller;
+    caller =
+        new Caller(
+            credentials.get(),
+            before.address(),
+            before.userAgent(),
+            before.clientId(),
+            before.labels());
+    return this;
+  }
+
+  public Call fromClient(@Nullable String clientId, Map<String, String> labels) {
+    Caller before = caller;
+    caller = new Caller(before.identity(), before.address(), before.userAgent(), clientId, labels);
+    return this;
+  }
+
+  /** Sets the subject of audit events. The default is the operation's address. */
+  public Call about(Address subject) {
+    auditSubject = subject;
+    return this;
+  }
+
+  /** Sets on whose behalf and why the caller says it makes a change. */
+  public Call attributedTo(String author, String reason) {
+    declaredAuthor = author;
+    message = reason;
+    return this;
+  }
+
+  /** Makes writes conditional on locks that are held with these tokens. */
+  public Call fencedBy(List<Fence> tokens) {
+    fences = tokens;
+    return this;
+  }
+
+  /** Audits a request that failed before it reached a service. Does nothing if it reached one. */
+  public Uni<Void> reject(Action action, ServiceException error) {
+    return operation == null ? perform(action).auditFailure(error) : Uni.createFrom().voidItem();
+  }
+
+  /** Returns the latest operation, or null if no service has seen this call. */
+  public @Nullable ServiceOperation operation() {
+    return operation;
+  }
+
+  /** Returns whether the result may contain a secret, in which case it must not be cached. */
+  public boolean hasRevealedSecret() {
+    return revealedSecret;
+  }
+
+  /** Returns the timeout of the wait that the call entered, or zero if it did not wait. */
+  public Duration waited() {
+    return waited;
+  }
+
+  // For services
+
+  public Caller caller() {
+    return caller;
+  }
+
+  /** Starts an operation that needs the action's permission on the address. */
+  public ServiceOperation perform(Action action, Address on) {
+    return perform(action).requiring(action.verb(), on);
+  }
+
+  /** Starts an operation that needs no permission, such as reading one's own identity. */
+  public ServiceOperation perform(Action action) {
+    ServiceOperation started = new ServiceOperation(policy, this, action);
+    operation = started;
+    return started;
+  }
+
+  /** Returns whether the caller has a {@link Permission}. */
+  public boolean may(@Nullable Verb verb, Address on) {
+    return policy.allows(caller.identity(), new Permission(verb, on));
+  }
+
+  /** Checks a {@link Permission} that an operation turns out to need while it runs. */
+  public void require(@Nullable Verb verb, Address on) {
+    policy.require(caller.identity(), new Permission(verb, on));
+  }
+
+  /** Checks credentials and permissions again. Either may be revoked while a call waits. */
+  public void reauthorize() {
+    authenticate(credentials);
+    ServiceOperation current = operation;
+    if (current != null) {
+      current.checkPermissions();
+    }
+  }
+
+  /** Returns the writer itself or, if the call has fencing tokens, a copy that checks them. */
+  public <T> T fenced(T writer, Function<Ledger, T> copy) {
+    for (Fence fence : fences) {
+      // The outcome would disclose who holds the lock.
+      SyncKey lock = fence.key();
+      require(null, Addresses.namespace(lock.namespace(), lock.kind().collection(), lock.name()));
+    }
+    return fences.isEmpty() ? writer : copy.apply(new FencedLedger(policy.ledger(), fences));
+  }
+
+  /** Returns the author to store with a change, such as {@code ann via deploy-token}. */
+  public String author() {
+    String name = caller.identity().name();
+    if (name.isEmpty() || name.equals(declaredAuthor)) {
+      return declaredAuthor;
+    }
+    return declaredAuthor.isEmpty() ? name : declaredAuthor + " via " + name;
+  }
+
+  public String declaredAuthor() {
+    return declaredAuthor;
+  }
+
+  public String message() {
+    return message;
+  }
+
+  /** Returns the validated author and message for a release. */
+  public Publication publication() {
+    return new Publication(author(), message).checked();
+  }
+
+  /** Creates a record for the replicated audit trail, and adds its details to the audit event. */
+  public Act act(Action action, String subject, Map<String, String> facts) {
+    Act created = new Act(action.auditName(), subject, author(), message, caller.address(), facts);
+    act = created;
+    return created;
+  }
+
+  public void markSecretRevealed() {
+    revealedSecret = true;
+  }
+
+  public void markWaited(Duration timeout) {
+    waited = timeout;
+  }
+
+  String auditSubject(Address otherwise) {
+    Act details = act;
+    return details != null
+        ? details.subject()
+        : String.join("/", (auditSubject == null ? otherwise : auditSubject).segments());
+  }
+
+  Map<String, String> auditFacts() {
+    Act details = act;
+    return details == null ? Map.of() : details.facts();
+  }
+}

@@ -1,0 +1,147 @@
+package dev.muster.service;
+
+import dev.muster.core.PlainText;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The start and size of a page. Clients get an opaque token that holds the previous page's last
+ * name and a digest of the listing. A token never expires, and other listings reject it.
+ */
+public final class Cursor {
+  /** Enough to catch mistakes. A forged token gains nothing. */
+  private static final int DIGEST_BYTES = 6;
+
+  private final String listing;
+  private final String after;
+  private final int limit;
+
+  /**
+   * Decodes a token, and fails if it belongs to another listing.
+   *
+   * @param listing identifies the listing and its filters
+   * @param token null for the first page
+   * @param prefix what every name in the listing starts with
+   */
+  public Cursor(String listing, @Nullable String token, String prefix, int limit) {
+    this.listing = listing;
+    this.after = token == null ? "" : name(token, prefix, listing);
+    this.limit = limit;
+  }
+
+  public int limit() {
+    return limit;
+  }
+
+  /**
+   * Collects one page of a sorted map.
+   *
+   * @param convert returns null for an entry to skip
+   * @param page builds the result from the entries and the next token
+   */
+  public <V, T, P> P page(
+      NavigableMap<String, V> all,
+      BiFunction<String, V, @Nullable T> convert,
+      BiFunction<List<T>, @Nullable String, P> page) {
+    List<T> entries = new ArrayList<>();
+    String last = "";
+    for (Map.Entry<String, V> each : all.tailMap(after, false).entrySet()) {
+      T entry = convert.apply(each.getKey(), each.getValue());
+      if (entry != null) {
+        if (entries.size() == limit) {
+          return page.apply(entries, next(last));
+        }
+        entries.add(entry);
+        last = each.getKey();
+      }
+    }
+    return page.apply(entries, null);
+  }
+
+  /** The name that the page begins after; {@code ""} for the first page. */
+  public String after() {
+    return after;
+  }
+
+  /** The cursor of the page after this one, which ended with this name. */
+  public String next(String name) {
+    byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
+    return Base64.getUrlEncoder()
+        .withoutPadding()
+        .encodeToString(
+            ByteBuffer.allocate(DIGEST_BYTES + bytes.length)
+                .put(digest(listing))
+                .put(bytes)
+                .array());
+  }
+
+  /**
+   * The cursor of the page after this one.
+   *
+   * @param found one more than the page has room for, if there are so many
+   * @return null if there are not
+   */
+  public <T> @Nullable String next(List<T> found, int limit, Function<T, String> name) {
+    return found.size() > limit ? next(name.apply(found.get(limit - 1))) : null;
+  }
+
+  /** The listing and the place in it: all of the request that says which entries follow. */
+  @Override
+  public String toString() {
+    return after.length() + ":" + after + listing;
+  }
+
+  public static ServiceException foreign() {
+    return new ServiceException(
+            ErrorCode.INVALID_CURSOR,
+            "The cursor does not belong to this listing. Use 'next' from the previous page, and"
+                + " change no parameter other than 'limit'.")
+        .with("parameter", "cursor");
+  }
+
+  private static String name(String cursor, String prefix, String listing) {
+    if (cursor.length() > RequestLimits.CURSOR_CHARS_MAX) {
+      throw foreign();
+    }
+    try {
+      byte[] bytes = Base64.getUrlDecoder().decode(cursor);
+      if (bytes.length <= DIGEST_BYTES
+          || !Arrays.equals(bytes, 0, DIGEST_BYTES, digest(listing), 0, DIGEST_BYTES)) {
+        throw foreign();
+      }
+      String name =
+          StandardCharsets.UTF_8
+              .newDecoder()
+              .decode(ByteBuffer.wrap(bytes, DIGEST_BYTES, bytes.length - DIGEST_BYTES))
+              .toString();
+      if (!name.startsWith(prefix) || PlainText.firstFault(name).isPresent()) {
+        throw foreign();
+      }
+      return name;
+    } catch (IllegalArgumentException | CharacterCodingException malformed) {
+      throw foreign();
+    }
+  }
+
+  private static byte[] digest(String listing) {
+    try {
+      return Arrays.copyOf(
+          MessageDigest.getInstance("SHA-256").digest(listing.getBytes(StandardCharsets.UTF_8)),
+          DIGEST_BYTES);
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+}

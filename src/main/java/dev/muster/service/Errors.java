@@ -1,0 +1,113 @@
+package dev.muster.service;
+
+import dev.muster.core.InvalidPathException;
+import dev.muster.core.LimitExceededException;
+import dev.muster.core.Refusal;
+import dev.muster.core.Reply;
+import dev.muster.ledger.UnavailableException;
+import dev.muster.watch.TooManyWaitersException;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import org.jboss.logging.Logger;
+
+/** Converts any failure to a {@link ServiceException}. */
+public final class Errors {
+  private static final Logger LOG = Logger.getLogger(Errors.class);
+
+  /** The detail that says whether a write that timed out may have been applied. */
+  public static final String OUTCOME = "outcome";
+
+  public static final String NOT_DONE = "not-done";
+
+  private Errors() {}
+
+  /** Returns the code for a command that the state machine rejected. */
+  public static ErrorCode code(Refusal why) {
+    return switch (why) {
+      case NODE_EXISTS -> ErrorCode.ALREADY_EXISTS;
+      case NO_NODE -> ErrorCode.UNKNOWN_NODE;
+      case NO_PARENT -> ErrorCode.NO_PARENT;
+      case NOT_EMPTY -> ErrorCode.NOT_EMPTY;
+      case VERSION_CONFLICT -> ErrorCode.VERSION_CONFLICT;
+      case REVISION_CONFLICT, SUBTREE_CHANGED -> ErrorCode.REVISION_CONFLICT;
+      case NO_SESSION, SESSION_MOVED -> ErrorCode.UNKNOWN_SESSION;
+      case SESSION_EXISTS -> ErrorCode.SESSION_EXISTS;
+      case EPHEMERAL_PARENT -> ErrorCode.EPHEMERAL_PARENT;
+      case ROOT -> ErrorCode.PROTECTED_PATH;
+      case DATA_BUDGET -> ErrorCode.DATA_BUDGET_EXCEEDED;
+      case TOO_HEAVY -> ErrorCode.NAMESPACE_FULL;
+      case SUBTREE_TOO_LARGE -> ErrorCode.SUBTREE_TOO_LARGE;
+      case TOO_MANY_EPHEMERALS -> ErrorCode.TOO_MANY_EPHEMERALS;
+      case TOO_MANY_SESSIONS -> ErrorCode.TOO_MANY_SESSIONS;
+      case PATH_TOO_LONG -> ErrorCode.LIMIT_EXCEEDED;
+      case NOT_PERMITTED -> ErrorCode.NOT_ALLOWED;
+      case NUMBER_OVERFLOW -> ErrorCode.COUNTER_OVERFLOW;
+      case NOT_A_NUMBER -> ErrorCode.INTERNAL_ERROR; // only Muster itself writes where it adds
+    };
+  }
+
+  public static ServiceException of(Reply.Refused refused) {
+    return of(code(refused.why()), refused);
+  }
+
+  /** Converts a rejection with a more specific code, such as {@code unknown-item}. */
+  public static ServiceException of(ErrorCode code, Reply.Refused refused) {
+    ServiceException problem = new ServiceException(code, refused.detail());
+    return refused.actual() < 0 ? problem : problem.with("actual", refused.actual());
+  }
+
+  /** Converts a failure. An unexpected one is logged with an id that the client also gets. */
+  public static ServiceException of(Throwable failure) {
+    Throwable error = failure;
+    while (error instanceof CompletionException && error.getCause() != null) {
+      error = error.getCause();
+    }
+    if (error instanceof ServiceException problem) {
+      return problem;
+    }
+    if (error instanceof LimitExceededException limit) {
+      return exceeded(limit);
+    }
+    if (error instanceof InvalidPathException path) {
+      return new ServiceException(ErrorCode.INVALID_PATH, String.valueOf(path.getMessage()));
+    }
+    if (error instanceof UnavailableException unavailable) {
+      return new ServiceException(ErrorCode.UNAVAILABLE, String.valueOf(unavailable.getMessage()))
+          .with(OUTCOME, unavailable.outcome().name().toLowerCase(Locale.ROOT).replace('_', '-'))
+          .header("Retry-After", "1");
+    }
+    if (error instanceof TooManyWaitersException waiters) {
+      return new ServiceException(ErrorCode.TOO_MANY_WATCHERS, String.valueOf(waiters.getMessage()))
+          .with("max", waiters.waitersMax())
+          .header("Retry-After", "1");
+    }
+    ServiceException ofService = DomainErrors.of(error);
+    if (ofService != null) {
+      return ofService;
+    }
+    String id = UUID.randomUUID().toString();
+    LOG.errorf(error, "Request failed unexpectedly, error id %s", id);
+    return new ServiceException(
+            ErrorCode.INTERNAL_ERROR,
+            "An unexpected error occurred. Search this node's log for the error id.")
+        .with("id", id);
+  }
+
+  private static ServiceException exceeded(LimitExceededException limit) {
+    ServiceException problem =
+        new ServiceException(ErrorCode.LIMIT_EXCEEDED, String.valueOf(limit.getMessage()))
+            .with("limit", limit.limit())
+            .with("value", limit.value())
+            .with("max", limit.max());
+    if (limit.min() > 0) {
+      problem.with("min", limit.min());
+    }
+    return isSize(limit.limit()) ? problem.withStatus(ErrorCode.BODY_TOO_LARGE.status()) : problem;
+  }
+
+  /** Whether the limit is one of how much was sent, rather than of a value within it. */
+  private static boolean isSize(String limit) {
+    return limit.equals("node.data") || limit.equals("transaction.bytes");
+  }
+}

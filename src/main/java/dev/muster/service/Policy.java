@@ -1,0 +1,64 @@
+package dev.muster.service;
+
+import dev.muster.access.Address;
+import dev.muster.access.Authority;
+import dev.muster.access.Identity;
+import dev.muster.access.Verb;
+import dev.muster.audit.Journal;
+import dev.muster.ledger.Ledger;
+import jakarta.inject.Singleton;
+
+/** The authorization, rate limits and audit log that every {@link Call} is subject to. */
+@Singleton
+public class Policy {
+  private final Ledger ledger;
+  private final Authority authority;
+  private final RateLimits rateLimits;
+  private final Journal journal;
+
+  public Policy(Ledger ledger, Authority authority, RateLimits rateLimits, Journal journal) {
+    this.ledger = ledger;
+    this.authority = authority;
+    this.rateLimits = rateLimits;
+    this.journal = journal;
+  }
+
+  boolean allows(Identity who, Permission permission) {
+    if (who == Identity.ANYONE) {
+      return true;
+    }
+    Verb verb = permission.verb();
+    return verb == null
+        ? authority.reaches(ledger.local(), who, permission.on())
+        : authority.may(ledger.local(), who, verb, permission.on());
+  }
+
+  void require(Identity who, Permission permission) {
+    if (allows(who, permission)) {
+      return;
+    }
+    Verb verb = permission.verb();
+    String detail =
+        verb == null
+            ? "'%s' has no permissions on %s.".formatted(who.name(), permission.on())
+            : "Permission denied for '%s'. %s"
+                .formatted(
+                    who.name(),
+                    authority.explain(ledger.local(), who, verb, permission.on()).why());
+    throw new ServiceException(ErrorCode.NOT_ALLOWED, detail)
+        .with("verb", verb == null ? "anything" : verb.text())
+        .with("on", permission.on().toString());
+  }
+
+  void checkRateLimit(Caller caller, Action action, Address on) {
+    rateLimits.check(ledger.local(), caller, action, on);
+  }
+
+  Journal journal() {
+    return journal;
+  }
+
+  Ledger ledger() {
+    return ledger;
+  }
+}

@@ -1,0 +1,91 @@
+package dev.muster.service;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.muster.access.AccessLimits;
+import dev.muster.access.Address;
+import dev.muster.access.Admittance;
+import dev.muster.access.ClusterSettings;
+import dev.muster.access.Identity;
+import dev.muster.access.Rate;
+import dev.muster.access.RateLimiter;
+import dev.muster.config.Namespaces;
+import dev.muster.core.State;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jboss.logging.Logger;
+
+/** Applies this node's request rate limits per identity and per namespace. */
+@Singleton
+public class RateLimits {
+  private static final Logger LOG = Logger.getLogger("muster");
+
+  private final Admittance admittance;
+  private final RateLimiter limiter;
+  private final MeterRegistry metrics;
+  private final Cache<Object, Boolean> recentlyLogged =
+      Caffeine.newBuilder()
+          .maximumSize(AccessLimits.RATED_MAX)
+          .expireAfterWrite(Duration.ofMillis(AccessLimits.TOLD_MILLIS))
+          .build();
+
+  public RateLimits(Admittance admittance, RateLimiter limiter, MeterRegistry metrics) {
+    this.admittance = admittance;
+    this.limiter = limiter;
+    this.metrics = metrics;
+    for (Rate rate : Rate.values()) {
+      rejections(rate); // Exports 0 before the first rejection.
+    }
+  }
+
+  /** Counts an operation, and fails with {@link ErrorCode#TOO_MANY_REQUESTS} above a limit. */
+  void check(State state, Caller caller, Action action, Address on) {
+    Identity who = caller.identity();
+    boolean anonymous = who.kind() == Identity.Kind.ANYONE;
+    // Loopback clients share one address, so a limit could not tell them apart.
+    if (!action.isRateLimited() || (anonymous && admittance == Admittance.THIS_MACHINE)) {
+      return;
+    }
+    boolean write = action.countsAsWrite();
+    take(
+        state,
+        write ? Rate.IDENTITY_WRITES : Rate.IDENTITY_READS,
+        anonymous ? Caller.network(caller.address()) : who,
+        anonymous ? caller.address() : who.name());
+    String namespace = Addresses.namespaceOf(on);
+    if (namespace != null && Namespaces.isName(namespace) && Namespaces.exists(state, namespace)) {
+      take(state, write ? Rate.NAMESPACE_WRITES : Rate.NAMESPACE_READS, namespace, namespace);
+    }
+  }
+
+  private void take(State state, Rate rate, Object key, String name) {
+    long waitNanos = limiter.take(state, rate, key);
+    if (waitNanos == 0) {
+      return;
+    }
+    rejections(rate).increment();
+    long perSecond = ClusterSettings.perSecond(state, rate);
+    String detail =
+        "'%s' exceeded the rate limit of %d %s per second".formatted(name, perSecond, rate.text());
+    if (recentlyLogged.asMap().putIfAbsent(List.of(rate, key), true) == null) {
+      LOG.warn(detail);
+    }
+    throw new ServiceException(
+            ErrorCode.TOO_MANY_REQUESTS,
+            detail + ". Send fewer requests or raise the limit at /api/v1/cluster/settings.")
+        .with("limit", rate.text())
+        .with("max", perSecond)
+        .header("Retry-After", Long.toString(1 + TimeUnit.NANOSECONDS.toSeconds(waitNanos)));
+  }
+
+  private Counter rejections(Rate rate) {
+    return Counter.builder("muster.requests.limited")
+        .description("Requests rejected by a rate limit; the log identifies the callers")
+        .tag("limit", rate.text())
+        .register(metrics);
+  }
+}

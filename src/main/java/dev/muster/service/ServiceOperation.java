@@ -1,0 +1,152 @@
+package dev.muster.service;
+
+import dev.muster.access.Address;
+import dev.muster.access.Identity;
+import dev.muster.access.Verb;
+import dev.muster.audit.Attempt;
+import dev.muster.audit.Outcome;
+import io.smallrye.mutiny.Uni;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a service's work for a call: authorizes, rate-limits, executes and audits, in that order.
+ */
+public final class ServiceOperation {
+  private final Policy policy;
+  private final Call call;
+  private final Action action;
+  private final List<Permission> permissions = new ArrayList<>(1);
+  private final AtomicBoolean audited = new AtomicBoolean();
+
+  ServiceOperation(Policy policy, Call call, Action action) {
+    this.policy = policy;
+    this.call = call;
+    this.action = action;
+  }
+
+  public Action action() {
+    return action;
+  }
+
+  public List<Permission> permissions() {
+    return Collections.unmodifiableList(permissions);
+  }
+
+  /** Adds a required {@link Permission}. */
+  public ServiceOperation requiring(@Nullable Verb verb, Address on) {
+    permissions.add(new Permission(verb, on));
+    return this;
+  }
+
+  /**
+   * Runs the work if the caller is allowed to. The result is held back until its audit event is
+   * written. Every failure is a {@link ServiceException}.
+   */
+  public <T> Uni<Versioned<T>> run(Supplier<Uni<Versioned<T>>> work) {
+    Uni<Versioned<T>> result =
+        Uni.createFrom()
+            .<Versioned<T>>deferred(
+                () -> {
+                  checkPermissions();
+                  policy.checkRateLimit(call.caller(), action, address());
+                  return work.get();
+                })
+            .onItemOrFailure()
+            .transformToUni(
+                (value, failure) -> failure == null ? succeed(value) : fail(Errors.of(failure)));
+    // A write may still be applied after its client has disconnected.
+    return action.isAlwaysAudited()
+        ? result.onCancellation().call(() -> audit(action, Outcome.UNKNOWN, null, 0))
+        : result;
+  }
+
+  /** Like {@link #run}, for a domain call whose result is then converted. */
+  public <R, T> Uni<Versioned<T>> submit(
+      Supplier<CompletionStage<R>> work, Function<R, Versioned<T>> convert) {
+    return run(() -> Uni.createFrom().completionStage(work).map(convert));
+  }
+
+  void checkPermissions() {
+    for (Permission permission : permissions) {
+      policy.require(call.caller().identity(), permission);
+    }
+  }
+
+  private Address address() {
+    return permissions.isEmpty() ? Address.ALL : permissions.get(0).on();
+  }
+
+  private <T> Uni<Versioned<T>> succeed(Versioned<T> result) {
+    boolean revealed =
+        call.hasRevealedSecret()
+            && !result.isUnchanged()
+            && call.caller().identity().kind().isPerson();
+    if (!action.isAlwaysAudited() && !revealed) {
+      return Uni.createFrom().item(result);
+    }
+    Action recorded = action.isAlwaysAudited() ? action : Action.SECRET_REVEAL;
+    return audit(recorded, Outcome.DONE, null, Math.max(0, result.revision())).replaceWith(result);
+  }
+
+  private <T> Uni<T> fail(ServiceException error) {
+    return auditFailure(error).replaceWith(Uni.createFrom().<T>failure(error));
+  }
+
+  Uni<Void> auditFailure(ServiceException error) {
+    Outcome outcome = outcome(error);
+    // Every browser sends a request without credentials before it signs in.
+    boolean denied = outcome == Outcome.REFUSED && error.code() != ErrorCode.TOKEN_NEEDED;
+    return denied || action.isAlwaysAudited()
+        ? audit(action, outcome, error, 0)
+        : Uni.createFrom().voidItem();
+  }
+
+  private static Outcome outcome(ServiceException error) {
+    return switch (error.code()) {
+      case INTERNAL_ERROR, INCOMPLETE_TRANSFER -> Outcome.UNKNOWN;
+      case UNAVAILABLE ->
+          Errors.NOT_DONE.equals(error.members().get(Errors.OUTCOME))
+              ? Outcome.FAILED
+              : Outcome.UNKNOWN;
+      default -> error.status() == 401 || error.status() == 403 ? Outcome.REFUSED : Outcome.FAILED;
+    };
+  }
+
+  private Uni<Void> audit(
+      Action recorded, Outcome outcome, @Nullable ServiceException error, long revision) {
+    Caller caller = call.caller();
+    if (audited.getAndSet(true) || !policy.journal().admits(outcome, caller.address())) {
+      return Uni.createFrom().voidItem();
+    }
+    Map<String, String> facts = new TreeMap<>(call.auditFacts());
+    if (outcome == Outcome.REFUSED && error != null) {
+      facts.put("why", error.detail()); // Names permissions, never content.
+    }
+    Identity who = caller.identity();
+    Attempt event =
+        new Attempt(
+            who.name(),
+            who.kind() == Identity.Kind.ANYONE ? "" : who.kind().text(),
+            call.declaredAuthor(),
+            caller.address(),
+            recorded.auditName(),
+            call.auditSubject(address()),
+            call.message(),
+            outcome,
+            error == null ? null : error.code().text(),
+            revision,
+            facts);
+    // Cancellation must not reach the journal's future.
+    return Workers.resumeHere(
+        Uni.createFrom().completionStage(policy.journal().record(event).copy()));
+  }
+}

@@ -1,0 +1,30 @@
+package dev.muster.service;
+
+import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import java.util.function.Supplier;
+
+/** Keeps what takes more than about two milliseconds off the event loop. */
+public final class Workers {
+  /** So many bytes are read, encoded or compressed in about two milliseconds. */
+  public static final int INLINE_BYTES_MAX = 64 << 10;
+
+  private Workers() {}
+
+  /** Runs work inline or, if it is slow, on a worker. The result arrives on the event loop. */
+  public static <T> Uni<T> run(boolean isLong, Supplier<T> work) {
+    Uni<T> done = Uni.createFrom().item(work);
+    if (!isLong) {
+      return done;
+    }
+    return resumeHere(done.runSubscriptionOn(Infrastructure.getDefaultWorkerPool()));
+  }
+
+  /** Delivers the result on the current event loop, if the caller is on one. */
+  public static <T> Uni<T> resumeHere(Uni<T> work) {
+    Context loop = Vertx.currentContext();
+    return loop == null ? work : work.emitOn(task -> loop.runOnContext(back -> task.run()));
+  }
+}

@@ -1,0 +1,31 @@
+package dev.muster.service.config;
+
+import dev.muster.access.Address;
+import dev.muster.config.item.Configs;
+import dev.muster.core.Path;
+import dev.muster.service.Addresses;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ServiceException;
+
+/** Names a configuration item. */
+public record ItemKey(String namespace, String name) {
+  public ItemKey {
+    NamespaceChecks.requireName(namespace);
+  }
+
+  /** Returns the item's path in the tree. Fails if the name is invalid. */
+  public Path path() {
+    return Configs.path(namespace, name);
+  }
+
+  public Address address() {
+    return Addresses.item(namespace, name);
+  }
+
+  public ServiceException notFound() {
+    return new ServiceException(
+        ErrorCode.UNKNOWN_ITEM,
+        "Item '" + name + "' does not exist in namespace '" + namespace + "'.");
+  }
+}

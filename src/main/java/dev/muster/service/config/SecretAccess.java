@@ -1,0 +1,49 @@
+package dev.muster.service.config;
+
+import dev.muster.access.Verb;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.secret.Secrets;
+import dev.muster.core.State;
+import dev.muster.service.Call;
+import jakarta.inject.Singleton;
+
+/** Decrypts secret items for callers that have the reveal permission. */
+@Singleton
+public class SecretAccess {
+  private final Secrets secrets;
+
+  public SecretAccess(Secrets secrets) {
+    this.secrets = secrets;
+  }
+
+  /** Returns the plaintext of stored content. Decryption may block, so call it on a worker. */
+  public Content open(Call call, State state, ItemKey key, Content stored) {
+    if (!stored.isSealed()) {
+      return stored;
+    }
+    requireReveal(call, key);
+    return stored.with(secrets.open(state, key.namespace(), key.name(), stored.data()), false);
+  }
+
+  /** Checks the reveal permission. Confirming that a cached secret is current needs it too. */
+  public static void requireReveal(Call call, ItemKey key) {
+    call.require(Verb.REVEAL, key.address());
+    call.markSecretRevealed();
+  }
+
+  /** Returns whether the caller may see the secret and, if so, assumes that it will. */
+  public static boolean tryReveal(Call call, ItemKey key) {
+    boolean allowed = call.may(Verb.REVEAL, key.address());
+    if (allowed) {
+      call.markSecretRevealed();
+    }
+    return allowed;
+  }
+
+  /** Returns a writer that checks the call's fences and discloses only what the caller may see. */
+  public static Configs writer(Call call, ItemKey key, Configs configs) {
+    Configs fenced = call.fenced(configs, configs::over);
+    return tryReveal(call, key) ? fenced.revealing() : fenced;
+  }
+}

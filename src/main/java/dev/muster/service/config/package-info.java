@@ -1,0 +1,5 @@
+/** Configuration services. */
+@NullMarked
+package dev.muster.service.config;
+
+import org.jspecify.annotations.NullMarked;

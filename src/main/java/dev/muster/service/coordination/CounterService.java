@@ -1,0 +1,121 @@
+package dev.muster.service.coordination;
+
+import dev.muster.access.Address;
+import dev.muster.config.Precondition;
+import dev.muster.coordination.Place;
+import dev.muster.coordination.recipe.Counters;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.Cursor;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.Versioned;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.StateQuery;
+import dev.muster.service.watch.WatchPoint;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and changes shared counters. */
+@Singleton
+public class CounterService {
+  private final Counters counters;
+  private final BlockingQueries queries;
+
+  CounterService(Counters counters, BlockingQueries queries) {
+    this.counters = counters;
+    this.queries = queries;
+  }
+
+  /** A counter. Its value and revision are 0 while it is not set. */
+  public record CounterValue(String name, long value, long revision) {}
+
+  public record CounterPage(List<CounterValue> counters, @Nullable String next) {}
+
+  public record CounterChanged(String name, long value, long previous, long revision) {}
+
+  public record CounterDeleted(String name, long revision) {}
+
+  public Uni<Versioned<CounterPage>> list(
+      Call call, String namespace, Cursor cursor, ReadOptions options) {
+    Path path = Place.of(NamespaceChecks.requireName(namespace), Counters.COLLECTION);
+    StateQuery<CounterPage> query =
+        state -> {
+          NamespaceChecks.requireExists(state, namespace);
+          Node all = state.tree().find(path);
+          return Observation.ofSubtree(
+                  all,
+                  () ->
+                      cursor.page(
+                          all == null ? new TreeMap<>() : all.children(),
+                          CounterService::ifSet,
+                          CounterPage::new))
+              .slowIf(all != null && all.subtreeNodes() > RequestLimits.PAGE_ITEMS_MAX);
+        };
+    return call.perform(Action.READ, Addresses.namespace(namespace, Counters.COLLECTION))
+        .run(() -> queries.poll(call, options, WatchPoint.subtree(path), query));
+  }
+
+  public Uni<Versioned<CounterValue>> get(Call call, Place place, ReadOptions options) {
+    StateQuery<CounterValue> query =
+        state -> {
+          NamespaceChecks.requireExists(state, place.namespace());
+          Counters.Counter counter = Counters.of(state, place);
+          return Observation.of(counter.modifiedRevision(), () -> value(place.name(), counter));
+        };
+    return call.perform(Action.READ, address(place))
+        .run(() -> queries.poll(call, options, WatchPoint.node(Counters.value(place)), query));
+  }
+
+  public Uni<Versioned<CounterChanged>> add(Call call, Place place, long amount) {
+    return call.perform(Action.COUNTER_CREATE, address(place))
+        .submit(() -> fenced(call).add(place, amount), change -> changed(place, change));
+  }
+
+  public Uni<Versioned<CounterChanged>> set(
+      Call call, Place place, long value, Precondition precondition) {
+    return call.perform(Action.COUNTER_PUT, address(place))
+        .submit(
+            () -> fenced(call).set(place, value, precondition),
+            change -> changed(place, change).createdIf(change.created()));
+  }
+
+  public Uni<Versioned<CounterDeleted>> delete(Call call, Place place, Precondition precondition) {
+    return call.perform(Action.COUNTER_DELETE, address(place))
+        .submit(
+            () -> fenced(call).delete(place, precondition),
+            revision -> Versioned.at(revision, new CounterDeleted(place.name(), revision)));
+  }
+
+  private Counters fenced(Call call) {
+    return call.fenced(counters, counters::over);
+  }
+
+  private static Address address(Place place) {
+    return Addresses.namespace(place.namespace(), place.collection(), place.name());
+  }
+
+  private static @Nullable CounterValue ifSet(String name, Node node) {
+    Counters.Counter counter = Counters.of(node);
+    return counter.isSet() ? value(name, counter) : null;
+  }
+
+  private static CounterValue value(String name, Counters.Counter counter) {
+    return new CounterValue(name, counter.value(), counter.modifiedRevision());
+  }
+
+  private static Versioned<CounterChanged> changed(Place place, Counters.Changed change) {
+    long version = change.after().modifiedRevision();
+    var counter =
+        new CounterChanged(place.name(), change.after().value(), change.before(), version);
+    return Versioned.at(change.revision(), counter).withVersion(version);
+  }
+}

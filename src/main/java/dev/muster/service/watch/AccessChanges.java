@@ -1,0 +1,46 @@
+package dev.muster.service.watch;
+
+import dev.muster.access.AccessNodes;
+import dev.muster.core.Node;
+import dev.muster.ledger.Ledger;
+import io.quarkus.runtime.Startup;
+import io.vertx.core.Vertx;
+import jakarta.annotation.PreDestroy;
+import jakarta.inject.Singleton;
+import org.jspecify.annotations.Nullable;
+
+/** Sees to it that streams end soon after their clients' access does. */
+@Singleton
+@Startup
+public class AccessChanges {
+  /** Changes that come close together are looked at once, for each stream is. */
+  private static final long LOOK_MILLIS = 1_000;
+
+  private final Ledger ledger;
+  private final WaitingCalls watchers;
+  private final Vertx vertx;
+  private final long timer;
+
+  private @Nullable Node seen;
+
+  AccessChanges(Ledger ledger, WaitingCalls watchers, Vertx vertx) {
+    this.ledger = ledger;
+    this.watchers = watchers;
+    this.vertx = vertx;
+    this.timer = vertx.setPeriodic(LOOK_MILLIS, fired -> look());
+  }
+
+  private void look() {
+    Node access = ledger.local().tree().find(AccessNodes.PATH);
+    Node before = seen;
+    seen = access;
+    if (!AccessNodes.letDoTheSame(before, access)) {
+      watchers.accessHasChanged();
+    }
+  }
+
+  @PreDestroy
+  void end() {
+    vertx.cancelTimer(timer);
+  }
+}

@@ -1,0 +1,144 @@
+package dev.muster.service.watch;
+
+import dev.muster.core.State;
+import dev.muster.ledger.Ledger;
+import dev.muster.ledger.UnavailableException;
+import dev.muster.service.Call;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.subscriber.Subscription;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.Vertx;
+import jakarta.inject.Singleton;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Runs reads at the requested consistency, and long polls. */
+@Singleton
+public class BlockingQueries {
+  private final Ledger ledger;
+  private final WaitingCalls waiting;
+  private final Vertx vertx;
+
+  public BlockingQueries(Ledger ledger, WaitingCalls waiting, Vertx vertx) {
+    this.ledger = ledger;
+    this.waiting = waiting;
+    this.vertx = vertx;
+  }
+
+  /** Reads a value once. The result has a revision but no version. */
+  public <T> Uni<Versioned<T>> read(Call call, ReadOptions options, Function<State, T> reader) {
+    return state(call, options)
+        .map(state -> Versioned.at(state.revision(), evaluate(state, reader)));
+  }
+
+  /** Returns the value as soon as the caller does not have it, or "unchanged" at the timeout. */
+  public <T> Uni<Versioned<T>> poll(
+      Call call, ReadOptions options, WatchPoint point, StateQuery<T> query) {
+    return poll(call, options, point, Subscription.NONE, query);
+  }
+
+  /**
+   * Polls for a tracked subscriber: reports the version sent, and always leaves the subscription.
+   */
+  public <T> Uni<Versioned<T>> poll(
+      Call call,
+      ReadOptions options,
+      WatchPoint point,
+      Subscription subscription,
+      StateQuery<T> query) {
+    var request = new LongPoll.Request<>(call, options, point, query, subscription);
+    Uni<Versioned<T>> result =
+        state(call, options).flatMap(state -> LongPoll.run(this, request, state));
+    return subscription == Subscription.NONE
+        ? result
+        : result
+            .onTermination()
+            .invoke(
+                (sent, failure, cancelled) -> {
+                  if (sent != null) {
+                    subscription.told(sent.version());
+                  } else if (failure instanceof ServiceException error && error.version() >= 0) {
+                    subscription.told(error.version());
+                  }
+                  subscription.leave();
+                });
+  }
+
+  /** Returns a state that is as fresh as the options require. */
+  public Uni<State> state(Call call, ReadOptions options) {
+    if (!options.linearizable()) {
+      return atLeast(call, ledger.local(), options.minRevision());
+    }
+    return Workers.resumeHere(Uni.createFrom().completionStage(ledger::fresh))
+        .onFailure(UnavailableException.class)
+        .transform(failure -> noQuorum())
+        .flatMap(state -> atLeast(call, state, options.minRevision()));
+  }
+
+  private Uni<State> atLeast(Call call, State state, long revision) {
+    return state.revision() >= revision
+        ? Uni.createFrom().item(state)
+        : Workers.resumeHere(Uni.createFrom().completionStage(() -> catchUp(call, revision)));
+  }
+
+  private CompletableFuture<State> catchUp(Call call, long revision) {
+    WaitingCalls.Ticket ticket = waiting.enter(call);
+    CompletableFuture<State> reached = ledger.at(revision);
+    CompletableFuture<State> result = reached.copy();
+    Runnable giveUp = () -> result.completeExceptionally(notReached(revision));
+    long timer = vertx.setTimer(RequestLimits.MIN_REVISION_WAIT_MILLIS, fired -> giveUp.run());
+    ticket.whenDraining(giveUp);
+    var unused =
+        result.whenComplete(
+            (state, error) -> {
+              vertx.cancelTimer(timer);
+              reached.cancel(false);
+              ticket.release();
+            });
+    return result;
+  }
+
+  /** Applies a reader, and stamps its error with the state's revision. */
+  static <T extends @Nullable Object> T evaluate(State state, Function<State, T> reader) {
+    try {
+      return reader.apply(state);
+    } catch (ServiceException error) {
+      throw error.at(state);
+    }
+  }
+
+  private static ServiceException noQuorum() {
+    return new ServiceException(
+            ErrorCode.UNAVAILABLE,
+            "A linearizable read requires a quorum, which this node cannot reach. Use"
+                + " consistency=local to read possibly stale data.")
+        .header("Retry-After", "1");
+  }
+
+  private ServiceException notReached(long revision) {
+    long actual = ledger.local().revision();
+    return new ServiceException(
+            ErrorCode.REVISION_NOT_REACHED,
+            "This node has not reached revision " + revision + "; it is at " + actual + ".")
+        .with("wanted", revision)
+        .with("actual", actual)
+        .header("Retry-After", "1");
+  }
+
+  Ledger ledger() {
+    return ledger;
+  }
+
+  WaitingCalls waiting() {
+    return waiting;
+  }
+
+  Vertx vertx() {
+    return vertx;
+  }
+}

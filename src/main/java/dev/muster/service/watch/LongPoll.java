@@ -1,0 +1,122 @@
+package dev.muster.service.watch;
+
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.service.Call;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.subscriber.Subscription;
+import dev.muster.watch.Changes;
+import io.smallrye.mutiny.Uni;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Repeats a query until it finds a version that the caller does not have. */
+final class LongPoll<T> extends Wait<Versioned<T>> {
+  private final Request<T> request;
+  private final byte @Nullable [] fingerprint;
+  private State state;
+  private long version;
+
+  record Request<T>(
+      Call call,
+      ReadOptions options,
+      WatchPoint point,
+      StateQuery<T> query,
+      Subscription subscription) {
+    Uni<Observation<T>> observe(State state) {
+      Observation<T> seen = BlockingQueries.evaluate(state, query::observeInline);
+      return seen != null
+          ? Uni.createFrom().item(seen)
+          : Workers.run(true, () -> BlockingQueries.evaluate(state, query::observe));
+    }
+
+    boolean isKnown(Observation<T> seen) {
+      return options.known().contains(seen.version());
+    }
+  }
+
+  private LongPoll(
+      BlockingQueries queries,
+      Request<T> request,
+      State state,
+      long version,
+      byte @Nullable [] fingerprint) {
+    super(queries, request.call);
+    this.request = request;
+    this.state = state;
+    this.version = version;
+    this.fingerprint = fingerprint;
+  }
+
+  static <T> Uni<Versioned<T>> run(BlockingQueries queries, Request<T> request, State state) {
+    return request
+        .observe(state)
+        .flatMap(
+            seen -> {
+              if (!request.isKnown(seen)) {
+                return seen.build(state);
+              }
+              Duration timeout = request.options.timeout();
+              return timeout.isZero()
+                  ? Uni.createFrom().item(Versioned.<T>unchanged(state.revision(), seen.version()))
+                  : fingerprint(seen)
+                      .flatMap(
+                          bytes ->
+                              new LongPoll<>(queries, request, state, seen.version(), bytes)
+                                  .start(timeout));
+            });
+  }
+
+  private static Uni<byte[]> fingerprint(Observation<?> seen) {
+    Supplier<byte[]> bytes = seen.fingerprint();
+    return bytes == null ? Uni.createFrom().nullItem() : Workers.run(seen.slow(), bytes);
+  }
+
+  @Override
+  protected void await() {
+    watch(request.point, state.revision());
+    request.query.dependencies().forEach(point -> watch(point, state.revision()));
+    // An absent node gets no event when its namespace is deleted, so watch its nearest ancestor.
+    Path path = request.point.path();
+    int depth = path.depth();
+    while (depth > 0 && state.tree().find(path.ancestor(depth)) == null) {
+      depth--;
+    }
+    if (depth < path.depth()) {
+      watch(WatchPoint.node(path.ancestor(depth)), state.revision());
+    }
+  }
+
+  @Override
+  protected void changed(WatchPoint point, Changes changes) {
+    unwatchAll();
+    State now = latest();
+    then(request.observe(now), seen -> then(isSame(seen), same -> proceed(now, seen, same)));
+  }
+
+  private Uni<Boolean> isSame(Observation<T> seen) {
+    boolean known = request.isKnown(seen);
+    return known || fingerprint == null
+        ? Uni.createFrom().item(known)
+        : fingerprint(seen).map(bytes -> Arrays.equals(fingerprint, bytes));
+  }
+
+  private void proceed(State now, Observation<T> seen, boolean same) {
+    if (same) {
+      state = now;
+      version = seen.version();
+      request.subscription.has(version);
+      await();
+    } else {
+      then(seen.build(now), this::finish);
+    }
+  }
+
+  @Override
+  protected Versioned<T> timedOut() {
+    return Versioned.unchanged(state.revision(), version);
+  }
+}

@@ -1,0 +1,58 @@
+package dev.muster.service.watch;
+
+import dev.muster.core.Node;
+import dev.muster.core.State;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import io.smallrye.mutiny.Uni;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The version that a query found. The value is built only if the caller does not have it.
+ *
+ * @param slow whether building the value needs a worker thread
+ * @param fingerprint set if the value can stay the same while its version changes; a poll then
+ *     keeps waiting
+ */
+public record Observation<T>(
+    long version, Supplier<T> value, boolean slow, @Nullable Supplier<byte[]> fingerprint) {
+  public static <T> Observation<T> of(long version, Supplier<T> value) {
+    return new Observation<>(version, value, false, null);
+  }
+
+  /** Observes a collection, whose version changes with anything below its node. */
+  public static <T> Observation<T> ofSubtree(@Nullable Node node, Supplier<T> value) {
+    return of(node == null ? Versioned.ABSENT : node.stat().subtreeRevision(), value);
+  }
+
+  /** Observes something that does not exist. Callers can wait for it to be created. */
+  public static <T> Observation<T> absent(Supplier<ServiceException> error) {
+    return of(
+        Versioned.ABSENT,
+        () -> {
+          throw error.get().absent();
+        });
+  }
+
+  public Observation<T> slowIf(boolean condition) {
+    return new Observation<>(version, value, condition, fingerprint);
+  }
+
+  public Observation<T> withFingerprint(Supplier<byte[]> bytes) {
+    return new Observation<>(version, value, slow, bytes);
+  }
+
+  Uni<Versioned<T>> build(State state) {
+    return Workers.run(
+        slow,
+        () ->
+            new Versioned<>(
+                BlockingQueries.evaluate(state, at -> value.get()),
+                version,
+                state.revision(),
+                false,
+                slow));
+  }
+}

@@ -1,0 +1,30 @@
+package dev.muster.service.watch;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * How fresh a read must be, and whether it waits for a change.
+ *
+ * @param minRevision the newest revision that the caller has seen on any node
+ * @param known the versions that the caller already has
+ * @param timeout how long to wait for a version that is not known
+ */
+public record ReadOptions(
+    boolean linearizable, long minRevision, List<Long> known, Duration timeout) {
+  public static final ReadOptions LOCAL = new ReadOptions(false, 0, List.of(), Duration.ZERO);
+
+  /** Makes the read conditional. It never returns a state older than the known versions. */
+  public ReadOptions waitingFor(List<Long> versions, Duration wait) {
+    return new ReadOptions(
+        linearizable,
+        versions.isEmpty() ? minRevision : Math.max(minRevision, Collections.max(versions)),
+        versions,
+        wait);
+  }
+
+  public ReadOptions atLeast(long revision) {
+    return new ReadOptions(linearizable, Math.max(minRevision, revision), known, timeout);
+  }
+}

@@ -1,0 +1,125 @@
+package dev.muster.service.watch;
+
+import dev.muster.service.Call;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.ServiceException;
+import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Singleton;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Limits the calls that wait, per address and in total, and releases them when the node stops. */
+@Singleton
+public class WaitingCalls {
+  private final AtomicInteger total = new AtomicInteger();
+  private final Set<Ticket> tickets = ConcurrentHashMap.newKeySet();
+  private final ConcurrentHashMap<String, Integer> byAddress = new ConcurrentHashMap<>();
+  private volatile boolean draining;
+
+  /** The registration of one waiting call. Its callbacks run on any thread. */
+  public final class Ticket {
+    private final Call call;
+    private final int weight;
+    private volatile Runnable whenDraining = () -> {};
+    private volatile Runnable whenAccessChanges = () -> {};
+
+    private Ticket(Call call, int weight) {
+      this.call = call;
+      this.weight = weight;
+    }
+
+    /** See {@link Call#reauthorize}. */
+    public void reauthorize() {
+      call.reauthorize();
+    }
+
+    /** Runs the callback, possibly twice, when the node is stopping. */
+    public void whenDraining(Runnable callback) {
+      whenDraining = callback;
+      if (draining) {
+        callback.run();
+      }
+    }
+
+    /** Runs the callback after any change to tokens, users or roles. */
+    public void whenAccessChanges(Runnable callback) {
+      whenAccessChanges = callback;
+    }
+
+    /** Ends the registration. Idempotent. */
+    public void release() {
+      if (tickets.remove(this)) {
+        total.addAndGet(-weight);
+        byAddress.computeIfPresent(
+            call.caller().address(),
+            (address, count) -> count == weight ? null : Integer.valueOf(count - weight));
+      }
+    }
+  }
+
+  /** Registers a call, or fails with {@link ErrorCode#TOO_MANY_WATCHERS}. */
+  public Ticket enter(Call call) {
+    return enter(call, 1);
+  }
+
+  /** Registers a call that counts as several: one for every two paths that it watches. */
+  public Ticket enter(Call call, int weight) {
+    Ticket ticket = new Ticket(call, weight);
+    tickets.add(ticket);
+    boolean nodeFull = total.addAndGet(weight) > RequestLimits.WATCHERS_MAX;
+    int fromAddress = byAddress.merge(call.caller().address(), weight, Integer::sum);
+    if (nodeFull || fromAddress > RequestLimits.WATCHERS_PER_ADDRESS_MAX) {
+      ticket.release();
+      throw tooMany(nodeFull);
+    }
+    return ticket;
+  }
+
+  /** Fails if {@link #enter} would. A stream checks this before it sends its response headers. */
+  public void checkCapacity(Call call) {
+    boolean nodeFull = total.get() >= RequestLimits.WATCHERS_MAX;
+    if (nodeFull
+        || byAddress.getOrDefault(call.caller().address(), 0)
+            >= RequestLimits.WATCHERS_PER_ADDRESS_MAX) {
+      throw tooMany(nodeFull);
+    }
+  }
+
+  /** Runs while the HTTP server is still open, so that every waiting call gets a response. */
+  void stopping(@Observes ShutdownDelayInitiatedEvent event) {
+    drain(true);
+  }
+
+  /** Ends all waits, including those that start later, until draining is switched off. */
+  public void drain(boolean on) {
+    draining = on;
+    if (on) {
+      tickets.forEach(ticket -> ticket.whenDraining.run());
+    }
+  }
+
+  public void accessHasChanged() {
+    tickets.forEach(ticket -> ticket.whenAccessChanges.run());
+  }
+
+  public boolean isDraining() {
+    return draining;
+  }
+
+  public int count() {
+    return total.get();
+  }
+
+  private static ServiceException tooMany(boolean nodeFull) {
+    int max = nodeFull ? RequestLimits.WATCHERS_MAX : RequestLimits.WATCHERS_PER_ADDRESS_MAX;
+    return new ServiceException(
+            ErrorCode.TOO_MANY_WATCHERS,
+            "%s has reached the limit of %d waiting requests. Use fewer concurrent polls and streams."
+                .formatted(nodeFull ? "This node" : "Your address", max))
+        .with("max", max)
+        .header("Retry-After", "1");
+  }
+}

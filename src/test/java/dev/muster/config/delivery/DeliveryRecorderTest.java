@@ -1,0 +1,446 @@
+package dev.muster.config.delivery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.config.ConfigLimits;
+import dev.muster.config.Namespaces;
+import dev.muster.config.Outcome;
+import dev.muster.config.Precondition;
+import dev.muster.config.delivery.Deliveries.Recipient;
+import dev.muster.config.history.Releases;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.Publication;
+import dev.muster.config.rollout.Audience;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.RolloutSteps;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.core.Bytes;
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.core.Life;
+import dev.muster.core.Limits;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.Reply;
+import dev.muster.duty.NodeReaper;
+import dev.muster.duty.Tenure;
+import dev.muster.ledger.LocalLedger;
+import dev.muster.ledger.UnavailableException;
+import dev.muster.selector.Selector;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.pcollections.TreePMap;
+
+class DeliveryRecorderTest {
+  private static final Precondition NONE = new Precondition.None();
+
+  private long clockMillis = 1_000_000;
+  private final LocalLedger ledger = new LocalLedger(() -> clockMillis, Runnable::run);
+  private final Queue<Runnable> later = new ArrayDeque<>();
+  private final DeliveryRecorder one = notes("one");
+  private final DeliveryRecorder two = notes("two");
+
+  private DeliveryRecorder notes(String node) {
+    return new DeliveryRecorder(
+        ledger, node, () -> clockMillis, (task, delayMillis) -> later.add(task), () -> {});
+  }
+
+  /** An item that is older than what is left of its history: any revision may have been one. */
+  @BeforeEach
+  void publish() {
+    Namespaces namespaces = new Namespaces(ledger);
+    namespaces.put("n", "", NONE).join();
+    while (ledger.local().revision() < 200) {
+      namespaces.put("n", "after " + ledger.local().revision(), NONE).join();
+    }
+    put("a/x", "0");
+    put("a/x", "1");
+    Path history = Releases.of("n", "a/x");
+    String first = ledger.local().tree().find(history).children().firstKey();
+    ledger
+        .submit(new Command.Transact(List.of(), List.of(new Change.Delete(history.child(first)))))
+        .join();
+  }
+
+  /** Returns the revision that has it. */
+  private long put(String item, String content) {
+    new Configs(ledger)
+        .put("n", item, "text/plain", Bytes.utf8(content), Publication.ANONYMOUS, NONE)
+        .join();
+    return ledger.local().revision();
+  }
+
+  @AfterEach
+  void close() {
+    ledger.close();
+  }
+
+  /** The time of all that was to be done later has come. */
+  private void pass() {
+    for (Runnable task = later.poll(); task != null; task = later.poll()) {
+      task.run();
+    }
+  }
+
+  private List<String> known() {
+    List<String> lines = new ArrayList<>();
+    for (Recipient recipient : Deliveries.recipients(ledger.local(), "n", "a/x")) {
+      lines.add(
+          recipient.words().stream()
+              .map(word -> word.revision() + " " + word.result().text() + " " + word.failure())
+              .map(String::strip)
+              .collect(Collectors.joining(", ", recipient.client() + ": ", "")));
+    }
+    return lines;
+  }
+
+  private CompletableFuture<Outcome> say(DeliveryRecorder notes, String client, long revision) {
+    clockMillis++;
+    return notes.said("n", "a/x", client, revision, null);
+  }
+
+  @Test
+  void knowsOfEachClientWhatItHadAndWhatCameOfIt() {
+    one.sent("n", "a/x", "web", 0, 7);
+    one.sent("n", "a/x", "cart", 0, 7);
+    pass();
+    say(one, "cart", 7);
+    clockMillis++;
+    two.sent("n", "a/x", "cart", 7, 9); // it asks another node
+    clockMillis++;
+    CompletableFuture<Outcome> told = two.said("n", "a/x", "cart", 9, "no\npool\tleft");
+    assertFalse(told.isDone(), "not before all nodes know it");
+    pass();
+    assertInstanceOf(Outcome.Written.class, told.join());
+    assertEquals(List.of("cart: 9 failed no pool left, 7 applied", "web: 7 received"), known());
+
+    clockMillis++;
+    one.sent("n", "a/x", "cart", 9, 7); // it is taken back
+    pass();
+    assertEquals(
+        "cart: 7 applied, 9 failed no pool left", known().get(0), "what it has said of it stays");
+  }
+
+  /** A listener may take longer than it takes until the next release. */
+  @Test
+  void whoSpeaksOfAnOlderRevisionStillHasTheNewer() {
+    one.sent("n", "a/x", "web", 0, 7);
+    clockMillis++;
+    one.sent("n", "a/x", "web", 7, 9);
+    say(one, "web", 7);
+    pass();
+    assertEquals(List.of("web: 9 received, 7 applied"), known());
+    say(one, "web", 9);
+    clockMillis++;
+    say(two, "web", 7); // it is back, and the node that sent it was killed before it wrote so
+    pass();
+    assertEquals(List.of("web: 7 applied, 9 applied"), known());
+  }
+
+  @Test
+  void whatIsSentAgainAndAgainIsWrittenOnce() {
+    one.sent("n", "a/x", "web", 0, 7);
+    pass();
+    long revision = ledger.local().revision();
+    one.sent("n", "a/x", "web", 0, 7);
+    pass();
+    assertEquals(revision, ledger.local().revision());
+  }
+
+  @Test
+  void whatManySayTogetherIsOneRevision() {
+    long revision = ledger.local().revision();
+    List<CompletableFuture<Outcome>> told = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      told.add(say(one, "c-" + i, 7));
+    }
+    pass();
+    told.forEach(each -> assertInstanceOf(Outcome.Written.class, each.join()));
+    assertEquals(revision + 1, ledger.local().revision());
+    assertEquals(100, known().size());
+  }
+
+  @Test
+  void pagesAreMergedAndLoseNothing() {
+    for (int revision = 1; revision <= 4 * ConfigLimits.DELIVERY_PAGES_MAX; revision++) {
+      say(one, "web", revision);
+      say(one, "c-" + revision, revision);
+      pass();
+    }
+    Node pages = ledger.local().tree().find(Deliveries.of("n", "a/x").child("one"));
+    assertTrue(pages.children().size() <= ConfigLimits.DELIVERY_PAGES_MAX);
+    List<String> known = known();
+    assertEquals(4 * ConfigLimits.DELIVERY_PAGES_MAX + 1, known.size());
+    assertEquals(
+        "web: 128 applied, 127 applied, 126 applied, 125 applied, 124 applied",
+        known.get(known.size() - 1));
+  }
+
+  @Test
+  void ofTooMuchOlderRevisionsGoFirst() {
+    String why = "x".repeat(ConfigLimits.REPORT_REASON_CHARS_MAX);
+    one.said("n", "a/x", "stuck", 1, why);
+    pass();
+    Node pages = null;
+    for (int revision = 2; revision <= 40; revision++) {
+      clockMillis++;
+      for (int i = 0; i < 2_000; i++) {
+        one.sent("n", "a/x", "a-rather-long-name-of-a-client-" + i, 0, revision);
+      }
+      pass();
+      pages = ledger.local().tree().find(Deliveries.of("n", "a/x").child("one"));
+      assertTrue(pages.subtreeBytes() < 1.2 * ConfigLimits.DELIVERIES_BYTES_MAX);
+    }
+    assertTrue(pages.subtreeBytes() > ConfigLimits.DELIVERIES_BYTES_MAX / 2, "it was too much");
+    List<Recipient> known = Deliveries.recipients(ledger.local(), "n", "a/x");
+    assertEquals(2_001, known.size());
+    known.forEach(
+        each -> assertEquals(each.client().equals("stuck") ? 1 : 40, each.last().revision()));
+  }
+
+  /** Whoever may read could fill the cluster otherwise. */
+  @Test
+  void allTogetherHaveAShareOfTheBudget() {
+    long share = Limits.DATA_BUDGET_BYTES_MIN / ConfigLimits.DELIVERIES_SHARE;
+    ledger.submit(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_MIN)).join();
+    long revision = 1;
+    while (deliveriesBytes() < share / 2) {
+      for (int i = 0; i < 500; i++) {
+        one.sent("n", "a/x", "c-" + i, 0, revision);
+      }
+      revision++;
+      pass();
+    }
+    long before = ledger.local().revision();
+    one.sent("n", "a/x", "c-0", 0, revision);
+    pass();
+    assertEquals(before, ledger.local().revision());
+    CompletableFuture<Outcome> told = say(one, "web", 7);
+    pass();
+    assertInstanceOf(Outcome.Written.class, told.join(), "what clients say has more room");
+    for (int client = 0; deliveriesBytes() < share * 3 / 4; client++) {
+      one.said("n", "a/x", "another-" + client, 7, null);
+      if (client % 500 == 0) {
+        pass();
+      }
+    }
+    CompletableFuture<Outcome> applied = say(one, "web", 7);
+    pass();
+    assertInstanceOf(Outcome.Refused.class, applied.join());
+    CompletableFuture<Outcome> failed = one.said("n", "a/x", "web", 7, "no pool");
+    pass();
+    assertInstanceOf(Outcome.Written.class, failed.join(), "failures have still more");
+  }
+
+  private long deliveriesBytes() {
+    Node all = ledger.local().tree().find(Deliveries.ALL);
+    return all == null ? 0 : all.subtreeBytes();
+  }
+
+  /** The leader drops what has outlived its time. */
+  private void reap() {
+    Command claim =
+        new Command.Transact(
+            List.of(),
+            List.of(
+                new Change.Ensure(Tenure.PATH.parent(), Life.persistent()),
+                new Change.Put(Tenure.PATH, Bytes.utf8("one"), TreePMap.empty())));
+    Reply.Done claimed = (Reply.Done) ledger.submit(claim).join();
+    NodeReaper reaper = new NodeReaper(ledger, path -> false, 0, () -> clockMillis);
+    reaper.begin(new Tenure(claimed.revision()));
+    reaper.tick(0);
+  }
+
+  @Test
+  void aDayLaterItIsForgotten() {
+    say(one, "web", 7);
+    pass();
+    clockMillis += ConfigLimits.DELIVERIES_KEPT_MILLIS;
+    say(one, "cart", 7);
+    pass();
+    reap();
+    assertEquals(List.of("cart: 7 applied"), known());
+  }
+
+  /** Entity tags are made of revisions, and nobody who waits hears of anything else. */
+  @Test
+  void nothingIsForgottenWithoutARevision() {
+    long quarterMillis = TimeUnit.MINUTES.toMillis(15);
+    long keptQuarters = ConfigLimits.DELIVERIES_KEPT_MILLIS / quarterMillis;
+    long longest = keptQuarters + ConfigLimits.DELIVERIES_MERGED_MILLIS / quarterMillis;
+    long speaking = 2 * keptQuarters;
+    for (long quarter = 1; quarter <= speaking + longest + 1; quarter++) {
+      if (quarter <= speaking) {
+        say(one, "c-" + quarter, 7);
+        pass();
+      }
+      List<String> known = known();
+      clockMillis += quarterMillis;
+      ledger.submit(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_DEFAULT)).join(); // a tick
+      assertEquals(known, known());
+      reap();
+      if (quarter >= keptQuarters && quarter <= speaking) {
+        int all = known().size();
+        assertTrue(all >= keptQuarters - 1 && all <= longest + 1, all + " are known");
+      }
+    }
+    assertEquals(List.of(), known());
+  }
+
+  @Test
+  void whoWaitsForDaysIsNotForgotten() {
+    one.sent("n", "a/x", "cart", 0, 7);
+    say(one, "web", 7);
+    one.said("n", "a/x", "zoo", 7, "no pool");
+    pass();
+    int written = 0;
+    for (int minute = 0; minute < 3 * 24 * 60; minute++) {
+      clockMillis += 60_000;
+      long before = ledger.local().revision();
+      for (String client : List.of("cart", "web", "zoo")) {
+        if (one.isTurnOf(client)) { // as each of its polls asks
+          one.has("n", "a/x", client, 7);
+          pass();
+        }
+      }
+      written += ledger.local().revision() > before ? 1 : 0;
+      ledger.submit(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_DEFAULT)).join(); // a tick
+      assertEquals(List.of("cart: 7 received", "web: 7 applied", "zoo: 7 failed no pool"), known());
+    }
+    assertTrue(written <= 18, written + " times");
+  }
+
+  @Test
+  void whatAClientHadBeforeABackupWasRestoredIsNotNoted() {
+    one.has("n", "a/x", "web", 5_000);
+    pass();
+    assertEquals(List.of(), known());
+  }
+
+  @Test
+  void whatIsSentWhileThereIsNoLeaderIsWrittenLater() {
+    ledger.stall();
+    one.sent("n", "a/x", "web", 0, 7);
+    pass();
+    ledger.giveUp(UnavailableException.Outcome.NOT_DONE);
+    CompletableFuture<Outcome> told = say(one, "cart", 7);
+    pass();
+    ledger.giveUp(UnavailableException.Outcome.NOT_DONE);
+    assertThrows(CompletionException.class, told::join, "who says something is told");
+    ledger.resume();
+    pass();
+    assertEquals(List.of("web: 7 received"), known());
+  }
+
+  @Test
+  void isOfItemsThatThereAre() {
+    CompletableFuture<Outcome> item = one.said("n", "y", "web", 7, null);
+    CompletableFuture<Outcome> namespace = one.said("m", "a/x", "web", 7, null);
+    pass();
+    assertEquals(Outcome.Reason.UNKNOWN_ITEM, ((Outcome.Refused) item.join()).reason());
+    assertEquals(Outcome.Reason.UNKNOWN_NAMESPACE, ((Outcome.Refused) namespace.join()).reason());
+  }
+
+  @Test
+  void isOfRevisionsThatTheItemMayHaveHad() {
+    long first = put("y", "1");
+    put("z", "1");
+    long second = put("y", "2");
+    for (long never : new long[] {1, first - 1, first + 1, second + 1}) {
+      CompletableFuture<Outcome> told = one.said("n", "y", "web", never, null);
+      Outcome.Refused refused = (Outcome.Refused) told.join();
+      assertEquals(Outcome.Reason.UNKNOWN_RELEASE, refused.reason());
+      assertEquals(second, refused.actual());
+    }
+    CompletableFuture<Outcome> former = one.said("n", "y", "web", first, null);
+    CompletableFuture<Outcome> present = one.said("n", "y", "web", second, null);
+    pass();
+    assertInstanceOf(Outcome.Written.class, former.join());
+    assertInstanceOf(Outcome.Written.class, present.join());
+  }
+
+  @Test
+  void aRolloutThatIsOverMayHaveHadItsRevision() {
+    Rollouts rollouts = new Rollouts(ledger);
+    put("y", "1");
+    Content next = new Content("text/plain", Bytes.utf8("2"));
+    Audience few = new Audience(5, Selector.all(), new TreeSet<>(), List.of());
+    RolloutPlan plan = RolloutPlan.of(few, RolloutSteps.NONE, 0);
+    rollouts.put("n", "y", next, plan, 0, Publication.ANONYMOUS, NONE).join();
+    long given = ledger.local().revision();
+    rollouts.drop("n", "y", NONE).join();
+    CompletableFuture<Outcome> told = one.said("n", "y", "web", given, "no pool");
+    pass();
+    assertInstanceOf(Outcome.Written.class, told.join());
+  }
+
+  @Test
+  void aNodeThatIsBehindLearnsOfTheRevisionFirst() {
+    long seen = put("y", "1");
+    ledger.holdBack();
+    new Configs(ledger).put("n", "y", "text/plain", Bytes.utf8("2"), Publication.ANONYMOUS, NONE);
+    CompletableFuture<Outcome> told = one.said("n", "y", "web", seen + 1, null);
+    pass();
+    assertFalse(told.isDone());
+    ledger.catchUp();
+    pass();
+    assertInstanceOf(Outcome.Written.class, told.join());
+  }
+
+  @Test
+  void aNewNamespaceKnowsNothingOfAFormerOne() {
+    say(one, "web", 7);
+    pass();
+    Namespaces namespaces = new Namespaces(ledger);
+    namespaces.delete("n", true, NONE).join();
+    publish();
+    assertEquals(List.of(), known());
+    say(one, "cart", 9);
+    pass();
+    assertEquals(List.of("cart: 9 applied"), known());
+  }
+
+  @Test
+  void writesWhatWaitsBeforeItStops() {
+    long revision = put("y", "1");
+    for (int i = 0; i <= ConfigLimits.DELIVERIES_AT_ONCE_MAX; i++) {
+      one.sent("n", "a/x", "c-" + i, 0, 7);
+    }
+    CompletableFuture<Outcome> told = one.said("n", "y", "web", revision, null);
+    ledger.stall();
+    CompletableFuture<Void> finished = one.finish();
+    one.sent("n", "a/x", "late", 0, 7);
+    ledger.resume();
+    assertInstanceOf(Outcome.Written.class, told.join());
+    assertFalse(finished.isDone(), "one is left");
+    pass();
+    assertTrue(finished.isDone());
+    assertEquals(ConfigLimits.DELIVERIES_AT_ONCE_MAX + 1, known().size());
+    assertTrue(two.finish().isDone(), "there is nothing to write");
+  }
+
+  @Test
+  void endsWhatWaitsWhenItCloses() {
+    CompletableFuture<Outcome> told = say(one, "web", 7);
+    one.close();
+    assertThrows(CompletionException.class, told::join);
+    assertThrows(CompletionException.class, say(one, "web", 7)::join);
+    assertNull(ledger.local().tree().find(Deliveries.ALL));
+  }
+}

@@ -1,0 +1,211 @@
+package dev.muster.config.history;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.config.Namespaces;
+import dev.muster.config.Precondition;
+import dev.muster.config.Quota;
+import dev.muster.config.Segments;
+import dev.muster.config.history.RecentChanges.Place;
+import dev.muster.config.history.RecentChanges.Selection;
+import dev.muster.config.history.RecentChanges.Wanted;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Publication;
+import dev.muster.core.Bytes;
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.core.Node;
+import dev.muster.core.Reply;
+import dev.muster.core.State;
+import dev.muster.ledger.LocalLedger;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.TreeSet;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The search against a plain scan of histories that random writers made. */
+class RecentChangesTest {
+  private static final Precondition.None ANY = new Precondition.None();
+  private static final List<String> NAMESPACES = List.of("a", "b", "c", "d");
+  private static final List<String> ITEMS = List.of("x", "x/y", "x%2Fy", "x/z.yaml", "y", "é");
+  private static final List<String> AUTHORS = List.of("", "ann", "bob");
+
+  private final LocalLedger ledger = new LocalLedger();
+  private final Configs configs = new Configs(ledger);
+
+  @AfterEach
+  void close() {
+    ledger.close();
+  }
+
+  private void createNamespaces() {
+    for (String namespace : NAMESPACES) {
+      Retention.Wish few = new Retention.Wish(3, null, null);
+      new Namespaces(ledger)
+          .put(namespace, new Namespaces.Wish("", few, null, Quota.Wish.NONE), ANY)
+          .join();
+    }
+  }
+
+  private static <T> T any(Random random, List<T> some) {
+    return some.get(random.nextInt(some.size()));
+  }
+
+  private void write(Random random) {
+    String namespace = any(random, NAMESPACES);
+    String item = any(random, ITEMS);
+    Publication by = new Publication(any(random, AUTHORS), "change " + random.nextInt(20));
+    switch (random.nextInt(8)) {
+      case 0 -> configs.delete(namespace, item, by, ANY).join();
+      case 1 -> inOneRevision(random, by);
+      case 2 -> dropOldest(namespace, item);
+      default -> {
+        Bytes content = Bytes.utf8("" + random.nextInt());
+        configs.put(namespace, item, "text/plain", content, by, ANY).join();
+      }
+    }
+  }
+
+  /** As imports do, but over namespaces too. */
+  private void inOneRevision(Random random, Publication by) {
+    List<Change> changes = new ArrayList<>();
+    for (String namespace : NAMESPACES) {
+      for (String item : ITEMS) {
+        if (random.nextInt(3) == 0) {
+          Releases.addDeletion(ledger.local(), Configs.path(namespace, item), by, changes);
+        }
+      }
+    }
+    submit(changes);
+  }
+
+  /** A history whose node has changed, though it has no new release. */
+  private void dropOldest(String namespace, String item) {
+    Node history = ledger.local().tree().find(Releases.of(namespace, item));
+    if (history != null && history.children().size() > 1) {
+      String oldest = history.children().firstKey();
+      submit(List.of(new Change.Delete(Releases.of(namespace, item).child(oldest))));
+    }
+  }
+
+  private void submit(List<Change> changes) {
+    assertInstanceOf(
+        Reply.Done.class, ledger.submit(new Command.Transact(List.of(), changes)).join());
+  }
+
+  private static List<Place> scan(State state, Selection selection) {
+    TreeSet<Place> places = new TreeSet<>();
+    for (Map.Entry<String, Node> namespace :
+        Objects.requireNonNull(state.tree().find(Releases.ALL)).children().entrySet()) {
+      String name = namespace.getKey();
+      if (!Namespaces.exists(state, name)
+          || (selection.namespace() != null && !name.equals(selection.namespace()))) {
+        continue;
+      }
+      for (String segment : namespace.getValue().children().keySet()) {
+        String item = Segments.name(segment);
+        Wanted wanted = selection.wanted();
+        for (Releases.Release release :
+            Releases.page(state, name, item, Long.MAX_VALUE, Integer.MAX_VALUE).releases()) {
+          if (item.startsWith(selection.prefix())
+              && (wanted == null || wanted.test(item, release.publication()))) {
+            places.add(new Place(release.revision(), name, item, release.number()));
+          }
+        }
+      }
+    }
+    return List.copyOf(places);
+  }
+
+  private static Selection after(Place place, Selection selection) {
+    return new Selection(
+        selection.namespace(),
+        selection.prefix(),
+        selection.wanted(),
+        place,
+        selection.limit(),
+        selection.looksMax());
+  }
+
+  /**
+   * All pages together.
+   *
+   * @param between what happens after each page
+   */
+  private List<Place> pages(Selection selection, Runnable between) {
+    List<Place> read = new ArrayList<>();
+    Place next = null;
+    do {
+      RecentChanges.Page page = RecentChanges.page(ledger.local(), after(next, selection));
+      assertTrue(page.changes().size() <= selection.limit());
+      for (RecentChanges.Change change : page.changes()) {
+        Releases.Release release = change.release();
+        read.add(
+            new Place(release.revision(), change.namespace(), change.item(), release.number()));
+      }
+      next = page.next();
+      between.run();
+    } while (next != null);
+    return read;
+  }
+
+  private static Selection selection(Random random) {
+    String author = any(random, AUTHORS);
+    Wanted wanted =
+        random.nextBoolean() ? null : (item, by) -> by.author().equals(author) || item.equals("y");
+    return new Selection(
+        random.nextInt(3) == 0 ? any(random, NAMESPACES) : null,
+        any(random, List.of("", "", "x", "x/", "x%", "zz")),
+        wanted,
+        null,
+        1 + random.nextInt(7),
+        1 + random.nextInt(12));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  void pagesTogetherAreWhatAScanFinds(long seed) {
+    Random random = new Random(seed);
+    createNamespaces();
+    for (int round = 0; round < 20; round++) {
+      for (int i = 0; i < 10; i++) {
+        write(random);
+      }
+      Selection selection = selection(random);
+      assertEquals(
+          scan(ledger.local(), selection), pages(selection, () -> {}), selection.toString());
+    }
+    new Namespaces(ledger).delete("a", true, ANY).join();
+    Selection all = new Selection(null, "", null, null, 3, 100);
+    assertEquals(scan(ledger.local(), all), pages(all, () -> {}));
+  }
+
+  /** Once each, newest first, and nothing that came after the first page. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  void whatIsThereAllTheTimeIsReadOnceWhileOthersWrite(long seed) {
+    Random random = new Random(seed);
+    createNamespaces();
+    for (int round = 0; round < 20; round++) {
+      for (int i = 0; i < 10; i++) {
+        write(random);
+      }
+      Selection selection = selection(random);
+      List<Place> before = scan(ledger.local(), selection);
+      List<Place> read = pages(selection, () -> write(random));
+      assertEquals(List.copyOf(new TreeSet<>(read)), read, selection.toString());
+      assertTrue(new HashSet<>(before).containsAll(read), selection.toString());
+      List<Place> still = new ArrayList<>(before);
+      still.retainAll(scan(ledger.local(), selection));
+      assertTrue(new HashSet<>(read).containsAll(still), selection.toString());
+    }
+  }
+}

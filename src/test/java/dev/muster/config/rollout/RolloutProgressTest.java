@@ -1,0 +1,314 @@
+package dev.muster.config.rollout;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.audit.Attempt;
+import dev.muster.audit.Outbox;
+import dev.muster.config.Namespaces;
+import dev.muster.config.Outcome;
+import dev.muster.config.Precondition;
+import dev.muster.config.delivery.DeliveryRecorder;
+import dev.muster.config.history.Releases;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.Publication;
+import dev.muster.config.rollout.RolloutPlan.Pace;
+import dev.muster.config.schema.Schemas;
+import dev.muster.core.Bytes;
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.core.Life;
+import dev.muster.core.Limits;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.Reply;
+import dev.muster.duty.Tenure;
+import dev.muster.ledger.LocalLedger;
+import dev.muster.raft.Await;
+import dev.muster.selector.Selector;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class RolloutProgressTest {
+  private static final Precondition NONE = new Precondition.None();
+  private static final long MINUTE = TimeUnit.MINUTES.toMillis(1);
+
+  private long clockMillis = 1_000_000;
+  private final LocalLedger ledger = new LocalLedger(() -> clockMillis, Runnable::run);
+  private final Configs configs = new Configs(ledger);
+  private final Rollouts rollouts = new Rollouts(ledger);
+  private final DeliveryRecorder deliveries =
+      new DeliveryRecorder(
+          ledger, "here", () -> clockMillis, (task, delayMillis) -> task.run(), () -> {});
+  private final List<String> told = new ArrayList<>();
+  private final RolloutProgress progress = progress();
+  private final Outbox outbox =
+      new Outbox(
+          ledger,
+          attempts -> {
+            attempts.forEach(this::tell);
+            return CompletableFuture.completedFuture(null);
+          });
+
+  private RolloutProgress progress() {
+    return new RolloutProgress(ledger, () -> clockMillis, this::tell);
+  }
+
+  private void tell(Attempt attempt) {
+    told.add(
+        "%s %s %s".formatted(attempt.action(), attempt.subject(), attempt.facts().get("percent")));
+  }
+
+  @BeforeEach
+  void begin() {
+    new Namespaces(ledger).put("n", "", NONE).join();
+    publish("1");
+    lead(progress);
+  }
+
+  @AfterEach
+  void close() {
+    ledger.close();
+  }
+
+  private void lead(RolloutProgress leader) {
+    Command claim =
+        new Command.Transact(
+            List.of(),
+            List.of(
+                new Change.Ensure(Tenure.PATH.parent(), Life.persistent()),
+                new Change.Put(Tenure.PATH, Bytes.EMPTY, Change.attributes(Map.of()))));
+    Tenure tenure = new Tenure(((Reply.Done) ledger.submit(claim).join()).revision());
+    leader.begin(tenure);
+    outbox.begin(tenure);
+  }
+
+  private Outcome publish(String content) {
+    return configs
+        .put("n", "x", "application/yaml", Bytes.utf8(content), Publication.ANONYMOUS, NONE)
+        .join();
+  }
+
+  private void roll(String steps, int failuresMax) {
+    RolloutSteps parsed = RolloutSteps.parse(steps);
+    Audience first =
+        new Audience(parsed.after(0), Selector.all(), Collections.emptySortedSet(), List.of());
+    Content content = new Content("application/yaml", Bytes.utf8("2"));
+    Publication publication = new Publication("ann", "more of it");
+    RolloutPlan plan = RolloutPlan.of(first, parsed, failuresMax);
+    assertInstanceOf(
+        Outcome.Written.class, rollouts.put("n", "x", content, plan, 0, publication, NONE).join());
+  }
+
+  private void pass(long millis) {
+    clockMillis += millis;
+    progress.tick(0);
+    progress.tick(0);
+  }
+
+  private Rollout rollout() {
+    return Rollouts.find(ledger.local(), "n", "x");
+  }
+
+  private int percent() {
+    return rollout().plan().audience().percent();
+  }
+
+  private String content() {
+    Node item = Configs.find(ledger.local(), "n", "x");
+    assertNotNull(item);
+    return item.data().utf8();
+  }
+
+  @Test
+  void itGoesFromStepToStepWhenTheirTimeHasCome() {
+    roll("5:10m,25:1h,100", 0);
+    pass(10 * MINUTE - 1);
+    assertEquals(5, percent());
+    pass(1);
+    assertEquals(25, percent());
+    pass(59 * MINUTE);
+    assertEquals(25, percent());
+    pass(MINUTE);
+    assertNull(rollout());
+    assertEquals("2", content());
+    outbox.tick(0);
+    assertEquals(
+        List.of(
+            "rollout.step namespaces/n/rollouts/x 25",
+            "rollout.promote namespaces/n/rollouts/x null"),
+        told);
+    Releases.Release release = Releases.page(ledger.local(), "n", "x", 100, 1).releases().get(0);
+    assertEquals(new Publication("ann", "more of it"), release.publication());
+  }
+
+  @Test
+  void theLastStepStaysIfItIsNotForAll() {
+    roll("5:10m,25", 0);
+    pass(10 * MINUTE);
+    pass(1_000 * MINUTE);
+    assertEquals(25, percent());
+  }
+
+  @Test
+  void whatIsPausedWaitsAndThenHasItsFullTime() {
+    roll("5:10m,25:1h,100", 0);
+    pass(9 * MINUTE);
+    change(Pace.PAUSED);
+    pass(100 * MINUTE);
+    assertEquals(5, percent());
+    change(Pace.RUNNING);
+    pass(9 * MINUTE);
+    assertEquals(5, percent());
+    pass(MINUTE);
+    assertEquals(25, percent());
+  }
+
+  private void change(Pace pace) {
+    rollouts.change("n", "x", plan -> plan.at(pace, "by hand"), NONE).join();
+  }
+
+  /** Whoever sets it to nobody wants it to stop. */
+  @Test
+  void nothingFollowsUponNobody() {
+    roll("5:10m,25:1h,100", 0);
+    rollouts.change("n", "x", plan -> plan.with(plan.audience().with(0)), NONE).join();
+    pass(100 * MINUTE);
+    assertEquals(0, percent());
+  }
+
+  @Test
+  void whatIsTriedAnewIsNotHaltedByWhatWasSaidBefore() {
+    roll("50:10m,100", 0);
+    long revision = rollout().revision();
+    deliveries.said("n", "x", "a", revision, "no port").join();
+    pass(0);
+    assertEquals(Pace.HALTED, rollout().plan().pace());
+    change(Pace.RUNNING);
+    pass(0);
+    assertEquals(Pace.RUNNING, rollout().plan().pace());
+    assertTrue(rollout().revision() > revision, "clients are told it again");
+  }
+
+  @Test
+  void moreFailuresThanAllowedHaltIt() {
+    roll("50:10m,100", 1);
+    long revision = rollout().revision();
+    deliveries.said("n", "x", "a", revision, "no port").join();
+    deliveries.said("n", "x", "b", revision, null).join();
+    deliveries.said("n", "x", "c", revision - 1, "of another content").join();
+    pass(0);
+    assertEquals(Pace.RUNNING, rollout().plan().pace());
+    deliveries.said("n", "x", "b", revision, "no\nport").join();
+    pass(0);
+    assertEquals(Pace.HALTED, rollout().plan().pace());
+    assertEquals("2 client(s) failed to apply the new content. a: no port", rollout().plan().why());
+    assertEquals(0, Rollouts.revision(ledger.local(), Configs.path("n", "x")));
+    pass(100 * MINUTE);
+    assertEquals("1", content());
+  }
+
+  /** What clients have must not depend on whether there is room to tell of it. */
+  @Test
+  void aRolloutIsHaltedAndToldAlsoWhereTheDataBudgetIsUsedUp() {
+    roll("50:10m,100", 0);
+    deliveries.said("n", "x", "a", rollout().revision(), "no port").join();
+    ledger.submit(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_MIN)).join();
+    fill();
+    pass(0);
+    assertEquals(Pace.HALTED, rollout().plan().pace());
+    assertEquals("", rollout().plan().why());
+    assertEquals(List.of("rollout.halt namespaces/n/rollouts/x 50"), told);
+  }
+
+  /** Up to the last byte. */
+  private void fill() {
+    Path path = Path.of("/filler");
+    Change empty = Change.Create.persistent(path, Bytes.EMPTY);
+    ledger.submit(new Command.Transact(List.of(), List.of(empty))).join();
+    long left = Limits.DATA_BUDGET_BYTES_MIN - ledger.local().tree().root().subtreeBytes();
+    Change.SetData all = new Change.SetData(path, Bytes.utf8("x".repeat((int) left)));
+    Reply reply = ledger.submit(new Command.Transact(List.of(), List.of(all))).join();
+    assertInstanceOf(Reply.Done.class, reply, reply::toString);
+  }
+
+  /** Whoever has to mend something must not look for the switch first. */
+  @Test
+  void whatIsHaltedIsInNobodysWay() {
+    roll("50:10m,100", 0);
+    assertInstanceOf(Outcome.Refused.class, publish("3"));
+    change(Pace.HALTED);
+    assertInstanceOf(Outcome.Written.class, publish("3"));
+    assertEquals("3", content());
+    assertNull(rollout());
+    roll("50:10m,100", 0);
+    change(Pace.HALTED);
+    assertInstanceOf(
+        Outcome.Deleted.class, configs.delete("n", "x", Publication.ANONYMOUS, NONE).join());
+    assertNull(rollout());
+  }
+
+  @Test
+  void whatCannotBePublishedWaitsForSomebody() throws Exception {
+    roll("5:10m,100", 0);
+    Bytes schema = Bytes.utf8("{\"type\":\"object\"}");
+    new Schemas(ledger).put("n", "x", Schemas.Scope.ITEM, schema, true, NONE).join();
+    pass(10 * MINUTE);
+    Await.until("it waits", () -> rollout().plan().pace() == Pace.PAUSED); // a worker looks
+    assertTrue(rollout().plan().why().contains("object"), rollout().plan()::why);
+    assertEquals("1", content());
+  }
+
+  @Test
+  void aLeaderThatWasReplacedChangesNothing() {
+    roll("5:10m,25:1h,100", 0);
+    RolloutProgress successor = progress();
+    lead(successor);
+    pass(10 * MINUTE);
+    assertEquals(5, percent());
+    successor.tick(0);
+    successor.tick(0);
+    progress.tick(0);
+    assertEquals(25, percent(), "one step, whoever looks");
+  }
+
+  /** As if it were killed between the step and telling of it. */
+  @Test
+  void whatALeaderDidAndDidNotTellIsToldByTheNext() {
+    roll("5:10m,25:1h,100", 0);
+    pass(10 * MINUTE);
+    assertEquals(List.of(), told);
+    lead(progress());
+    outbox.tick(0);
+    assertEquals(List.of("rollout.step namespaces/n/rollouts/x 25"), told);
+  }
+
+  /** Decided before somebody paused it, and written after. */
+  @Test
+  void aStepDoesNotOvertakeWhoeverPausesIt() {
+    roll("5:10m,25:1h,100", 0);
+    ledger.stall();
+    clockMillis += 10 * MINUTE;
+    progress.tick(0); // its command waits
+    ledger.submitElsewhere(
+        new Command.Transact(
+            List.of(),
+            List.of(
+                new Change.SetAttributes(
+                    Rollouts.of("n", "x"),
+                    rollout().plan().at(Pace.PAUSED, "").in(Change.attributes(Map.of()))))));
+    ledger.resume();
+    assertEquals(5, percent());
+  }
+}

@@ -1,0 +1,277 @@
+package dev.muster.protocol.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.cluster.Ports;
+import dev.muster.probe.Certificates;
+import dev.muster.protocol.rest.Http;
+import dev.muster.service.watch.WaitingCalls;
+import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
+import io.quarkus.test.common.http.TestHTTPResource;
+import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.QuarkusTestProfile;
+import io.quarkus.test.junit.TestProfile;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.apache.zookeeper.ClientCnxnSocketNetty;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Over TLS, with certificates that are made for each run. */
+@QuarkusTest
+@TestProfile(ClientCertificatesTest.Profile.class)
+class ClientCertificatesTest {
+  private static final String SERVER = "ip:127.0.0.1";
+  private static final String PAYMENT = "dns:payment.shop,uri:spiffe://shop/payment";
+  private static final String API = "/api/v1";
+
+  public static class Profile implements QuarkusTestProfile {
+    @Override
+    public List<TestResourceEntry> testResources() {
+      return List.of(new TestResourceEntry(Issued.class));
+    }
+  }
+
+  /** The certificates, and the settings of a server that knows all but the forged one. */
+  public static class Issued implements QuarkusTestResourceLifecycleManager {
+    @Override
+    public Map<String, String> start() {
+      try {
+        Path directory = Files.createTempDirectory(Path.of("target"), "certificates");
+        Certificates server = Certificates.of(directory, SERVER);
+        Path certificate = Files.writeString(directory.resolve("server.crt"), server.certificate());
+        Path key = Files.writeString(directory.resolve("server.key"), server.key());
+        Path clients =
+            Files.writeString(
+                directory.resolve("clients.crt"),
+                Certificates.of(directory, PAYMENT).certificate());
+        Certificates.of(Files.createDirectory(directory.resolve("forged")), PAYMENT);
+        return Map.ofEntries(
+            Map.entry("test.certificates", directory.toString()),
+            Map.entry("muster.data.dir", directory.resolve("data").toString()),
+            Map.entry("muster.access.tokens-on-loopback", "true"),
+            Map.entry("muster.access.client-certificates", "request"),
+            Map.entry("quarkus.http.test-ssl-port", "0"),
+            Map.entry("muster.zookeeper.tls-port", Integer.toString(Ports.free())),
+            Map.entry("quarkus.tls.key-store.pem.muster.cert", certificate.toString()),
+            Map.entry("quarkus.tls.key-store.pem.muster.key", key.toString()),
+            Map.entry("quarkus.tls.trust-store.pem.certs", clients.toString()));
+      } catch (Exception failed) {
+        throw new AssertionError(failed);
+      }
+    }
+
+    @Override
+    public void stop() {}
+  }
+
+  @TestHTTPResource(value = "/", tls = true)
+  URI server;
+
+  @ConfigProperty(name = "test.certificates")
+  Path certificates;
+
+  @ConfigProperty(name = "muster.zookeeper.tls-port")
+  int zooKeeperPort;
+
+  @ConfigProperty(name = "muster.data.dir")
+  Path data;
+
+  @Inject WaitingCalls watchers;
+
+  private String admin;
+  private HttpClient payment;
+
+  @BeforeEach
+  void connect() throws Exception {
+    payment = client(keys(certificates, PAYMENT));
+    Path file = data.resolve("admin-token");
+    Http.await("the first token is there", () -> Files.exists(file));
+    admin = "Bearer " + Files.readString(file).trim();
+    Http.await("it counts", () -> asAdmin("GET", "/access/me", "").statusCode() == 200);
+  }
+
+  private static KeyStore keys(Path directory, String names) throws Exception {
+    KeyStore keys = KeyStore.getInstance("PKCS12");
+    try (InputStream in =
+        Files.newInputStream(directory.resolve(names.replaceAll("[^a-z0-9]", "_") + ".p12"))) {
+      keys.load(in, Certificates.PASSWORD);
+    }
+    return keys;
+  }
+
+  private HttpClient client(@Nullable KeyStore keys) throws Exception {
+    TrustManagerFactory trust =
+        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+    trust.init(keys(certificates, SERVER));
+    KeyManagerFactory own = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    own.init(keys, Certificates.PASSWORD);
+    SSLContext tls = SSLContext.getInstance("TLS");
+    tls.init(own.getKeyManagers(), trust.getTrustManagers(), null);
+    return HttpClient.newBuilder().sslContext(tls).version(HttpClient.Version.HTTP_1_1).build();
+  }
+
+  private HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(server.resolve(API + path));
+  }
+
+  private HttpResponse<String> get(HttpClient client, String path, String... headers) {
+    HttpRequest.Builder request = request(path);
+    if (headers.length > 0) {
+      request.headers(headers);
+    }
+    return client.sendAsync(request.build(), BodyHandlers.ofString()).join();
+  }
+
+  private HttpResponse<String> asAdmin(String method, String path, String body) {
+    HttpRequest request =
+        request(path)
+            .headers("Authorization", admin, "Content-Type", "application/json")
+            .method(method, BodyPublishers.ofString(body))
+            .build();
+    return payment.sendAsync(request, BodyHandlers.ofString()).join();
+  }
+
+  private void role(String name, String holder) {
+    String role =
+        "{\"grants\":[{\"verbs\":[\"read\"],\"on\":\"/namespaces\"}],\"holders\":[\""
+            + holder
+            + "\"]}";
+    HttpResponse<String> written = asAdmin("PUT", "/access/roles/" + name, role);
+    assertEquals(201, written.statusCode(), written.body());
+    assertTrue(written.body().contains("\"holders\":[\"" + holder + "\"]"), written.body());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"dns:payment.shop", "uri:spiffe://shop/payment", "cn:payment.shop"})
+  void aCertificateHasTheRolesThatNameIt(String holder) {
+    HttpResponse<String> unknown = get(payment, "/access/me");
+    assertEquals(401, unknown.statusCode());
+    assertTrue(unknown.body().contains("\"code\":\"token-needed\""), unknown.body());
+    assertTrue(unknown.body().contains(holder), unknown.body());
+
+    role("payment", holder);
+    HttpResponse<String> known = get(payment, "/access/me");
+    assertTrue(known.body().contains("\"name\":\"uri:spiffe://shop/payment\""), known.body());
+    assertTrue(known.body().contains("\"roles\":[\"payment\"]"), known.body());
+    assertEquals(200, get(payment, "/services").statusCode());
+    assertEquals(403, get(payment, "/cluster").statusCode());
+
+    assertEquals(200, asAdmin("DELETE", "/access/roles/payment", "").statusCode());
+    assertEquals(401, get(payment, "/services").statusCode());
+  }
+
+  @Test
+  void aTokenThatIsShownCountsInstead() {
+    HttpResponse<String> me = get(payment, "/access/me", "Authorization", admin);
+    assertTrue(me.body().contains("\"name\":\"admin\""), me.body());
+    HttpResponse<String> wrong = get(payment, "/access/me", "Authorization", "Bearer muster_x");
+    assertEquals(401, wrong.statusCode());
+  }
+
+  @Test
+  void withoutACertificateOneNeedsAToken() throws Exception {
+    HttpResponse<String> refused = get(client(null), "/access/me");
+    assertEquals(401, refused.statusCode());
+    assertFalse(refused.body().contains("certificate"), refused.body());
+  }
+
+  @Test
+  void nobodyConnectsWithACertificateOfTheirOwnMaking() throws Exception {
+    HttpClient forger = client(keys(certificates.resolve("forged"), PAYMENT));
+    HttpRequest request = request("/access/me").build();
+    assertThrows(IOException.class, () -> forger.send(request, BodyHandlers.ofString()));
+  }
+
+  @Test
+  void whoWaitsIsToldNothingOnceNoRoleNamesIt() {
+    role("waiting", "dns:payment.shop");
+    asAdmin("PUT", "/namespaces/waiting", "");
+    String path = "/namespaces/waiting/configs/a.json";
+    asAdmin("PUT", path, "1");
+    String revision = get(payment, path).headers().firstValue("ETag").orElseThrow();
+    int others = watchers.count();
+    CompletableFuture<HttpResponse<String>> waiting =
+        payment.sendAsync(
+            request(path).headers("If-None-Match", revision, "Prefer", "wait=30").build(),
+            BodyHandlers.ofString());
+    Http.await("it waits", () -> watchers.count() > others);
+    assertEquals(200, asAdmin("DELETE", "/access/roles/waiting", "").statusCode());
+    asAdmin("PUT", path, "2");
+    assertEquals(401, waiting.join().statusCode());
+  }
+
+  /** ZooKeeper's own client, whose role is given and taken while it is connected. */
+  @Test
+  void itOpensTheDoorForZooKeepersClientsToo() throws Exception {
+    asAdmin("PUT", "/namespaces/zoo", "");
+    ZKClientConfig config = new ZKClientConfig();
+    config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
+    config.setProperty(
+        ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, ClientCnxnSocketNetty.class.getName());
+    config.setProperty(
+        "zookeeper.ssl.keyStore.location",
+        certificates.resolve("dns_payment_shop_uri_spiffe___shop_payment.p12").toString());
+    config.setProperty("zookeeper.ssl.keyStore.password", new String(Certificates.PASSWORD));
+    config.setProperty(
+        "zookeeper.ssl.trustStore.location", certificates.resolve("server.crt").toString());
+    config.setProperty("zookeeper.ssl.hostnameVerification", "false"); // it looks up the address
+    config.setProperty("zookeeper.ssl.trustStore.type", "PEM");
+    CountDownLatch connected = new CountDownLatch(1);
+    ZooKeeper client =
+        new ZooKeeper(
+            "127.0.0.1:" + zooKeeperPort,
+            60_000,
+            event -> {
+              if (event.getState() == KeeperState.SyncConnected) {
+                connected.countDown();
+              }
+            },
+            config);
+    try {
+      assertTrue(connected.await(60, TimeUnit.SECONDS));
+      assertThrows(
+          KeeperException.NoAuthException.class, () -> client.getChildren("/config", false));
+      role("zoo", "dns:payment.shop");
+      assertTrue(client.getChildren("/config", false).contains("zoo"));
+      List<String> names =
+          client.whoAmI().stream().map(who -> who.getAuthScheme() + ":" + who.getUser()).toList();
+      assertTrue(names.contains("muster:uri:spiffe://shop/payment"), names::toString);
+      assertTrue(names.contains("x509:CN=payment.shop"), names::toString);
+      assertEquals(200, asAdmin("DELETE", "/access/roles/zoo", "").statusCode());
+      assertThrows(
+          KeeperException.NoAuthException.class, () -> client.getChildren("/config", false));
+    } finally {
+      client.close();
+    }
+  }
+}

@@ -1,0 +1,140 @@
+package dev.muster.protocol.http;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jose4j.jwk.RsaJsonWebKey;
+import org.jose4j.jwk.RsaJwkGenerator;
+import org.jose4j.jws.AlgorithmIdentifiers;
+import org.jose4j.jws.JsonWebSignature;
+import org.jose4j.lang.JoseException;
+
+/**
+ * A provider of OpenID Connect that vouches for whatever it is told to: {@code POST /sign} answers
+ * a token with the claims that it is sent, and a code of the sign-in page is its claims themselves.
+ */
+public class OpenIdProvider implements QuarkusTestResourceLifecycleManager {
+  static final String CLIENT = "muster-test";
+  static final String SECRET = "a secret of more than 32 characters";
+
+  private final HttpServer server;
+  private final RsaJsonWebKey key;
+  private final RsaJsonWebKey othersKey;
+
+  /** Quarkus makes it, once for each run. */
+  public OpenIdProvider() throws IOException, JoseException {
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    key = key();
+    othersKey = key();
+    answer("/.well-known/openid-configuration", exchange -> configuration());
+    answer("/keys", exchange -> "{\"keys\":[" + key.toJson() + "]}");
+    answer("/sign", exchange -> sign(key, body(exchange)));
+    answer("/forge", exchange -> sign(othersKey, body(exchange)));
+    answer("/token", this::exchange);
+  }
+
+  private static RsaJsonWebKey key() throws JoseException {
+    RsaJsonWebKey key = RsaJwkGenerator.generateJwk(2048);
+    key.setKeyId("the-key");
+    key.setAlgorithm(AlgorithmIdentifiers.RSA_USING_SHA256);
+    key.setUse("sig");
+    return key;
+  }
+
+  private interface Page {
+    String of(HttpExchange exchange) throws IOException, JoseException;
+  }
+
+  private void answer(String path, Page page) {
+    server.createContext(
+        path,
+        exchange -> {
+          try (exchange) {
+            byte[] body = page.of(exchange).getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().add("Content-Type", "application/json");
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+          } catch (JoseException failed) {
+            throw new IOException(failed);
+          }
+        });
+  }
+
+  private String url() {
+    return "http://127.0.0.1:" + server.getAddress().getPort();
+  }
+
+  private String configuration() {
+    return """
+    {"issuer":"URL","authorization_endpoint":"URL/authorize","token_endpoint":"URL/token","jwks_uri":"URL/keys",
+     "response_types_supported":["code"],"subject_types_supported":["public"],
+     "id_token_signing_alg_values_supported":["RS256"]}\
+    """
+        .replace("URL", url());
+  }
+
+  private static String body(HttpExchange exchange) throws IOException {
+    return new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+  }
+
+  private static String sign(RsaJsonWebKey key, String claims) throws JoseException {
+    JsonWebSignature token = new JsonWebSignature();
+    token.setPayload(claims);
+    token.setKey(key.getPrivateKey());
+    token.setKeyIdHeaderValue(key.getKeyId());
+    token.setAlgorithmHeaderValue(AlgorithmIdentifiers.RSA_USING_SHA256);
+    return token.getCompactSerialization();
+  }
+
+  /** A code for tokens, for whoever proves to be the client that has asked for it. */
+  private String exchange(HttpExchange exchange) throws IOException, JoseException {
+    Map<String, String> form =
+        Arrays.stream(body(exchange).split("&"))
+            .map(field -> field.split("=", 2))
+            .collect(
+                Collectors.toMap(
+                    field -> field[0],
+                    field -> URLDecoder.decode(field[1], StandardCharsets.UTF_8)));
+    if (!form.containsKey("code_verifier") || !form.containsKey("code")) {
+      return "{}";
+    }
+    String claims =
+        new String(Base64.getUrlDecoder().decode(form.get("code")), StandardCharsets.UTF_8);
+    String token = sign(key, claims);
+    return "{\"token_type\":\"Bearer\",\"expires_in\":300,\"id_token\":\""
+        + token
+        + "\",\"access_token\":\""
+        + token
+        + "\"}";
+  }
+
+  @Override
+  public Map<String, String> start() {
+    server.start();
+    return Map.of(
+        "test.provider",
+        url(),
+        "quarkus.oidc.tenant-enabled",
+        "true",
+        "quarkus.oidc.auth-server-url",
+        url(),
+        "quarkus.oidc.client-id",
+        CLIENT,
+        "quarkus.oidc.credentials.secret",
+        SECRET);
+  }
+
+  @Override
+  public void stop() {
+    server.stop(0);
+  }
+}

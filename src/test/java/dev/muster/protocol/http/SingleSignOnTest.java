@@ -1,0 +1,315 @@
+package dev.muster.protocol.http;
+
+import static io.restassured.RestAssured.given;
+import static org.hamcrest.Matchers.allOf;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.equalTo;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.protocol.rest.Http;
+import dev.muster.service.watch.WaitingCalls;
+import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.QuarkusTestProfile;
+import io.quarkus.test.junit.TestProfile;
+import io.restassured.http.ContentType;
+import io.restassured.response.Response;
+import io.restassured.specification.RequestSpecification;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLDecoder;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@QuarkusTest
+@TestProfile(SingleSignOnTest.Profile.class)
+class SingleSignOnTest {
+  private static final String ACCESS = "/api/v1/access";
+  private static final String GROUPS = "[\"shop-devs\",\"all\"]";
+
+  public static class Profile implements QuarkusTestProfile {
+    @Override
+    public Map<String, String> getConfigOverrides() {
+      return Map.of(
+          "muster.access.tokens-on-loopback",
+          "true",
+          "muster.data.dir",
+          "target/test-data/${test.fork:0}/single-sign-on");
+    }
+
+    @Override
+    public List<TestResourceEntry> testResources() {
+      return List.of(new TestResourceEntry(OpenIdProvider.class));
+    }
+  }
+
+  @Inject WaitingCalls watchers;
+
+  @ConfigProperty(name = "test.provider")
+  String provider;
+
+  @ConfigProperty(name = "muster.data.dir")
+  Path data;
+
+  private String admin;
+
+  @BeforeEach
+  void giveRoleToGroup() throws IOException {
+    Path file = data.resolve("admin-token");
+    Http.await("the first token is there", () -> Files.exists(file));
+    admin = Files.readString(file).trim();
+    Http.await("it counts", () -> as(admin).get(ACCESS + "/me").statusCode() == 200);
+    role("group:shop-devs");
+  }
+
+  private void role(String holder) {
+    as(admin)
+        .contentType(ContentType.JSON)
+        .body(
+            "{\"grants\":[{\"verbs\":[\"read\",\"publish\"],\"on\":\"/namespaces\"}],\"holders\":[\""
+                + holder
+                + "\"]}")
+        .put(ACCESS + "/roles/shop")
+        .then()
+        .body("holders", contains(holder));
+  }
+
+  private static RequestSpecification as(String token) {
+    return given().header("Authorization", "Bearer " + token);
+  }
+
+  private String claims(String issuer, String audience, long seconds, String more) {
+    long now = Instant.now().getEpochSecond();
+    return "{\"iss\":\"%s\",\"aud\":\"%s\",\"sub\":\"1\",\"preferred_username\":\"jane\",\"iat\":%d,\"exp\":%d%s}"
+        .formatted(issuer, audience, now, now + seconds, more);
+  }
+
+  private String token(String page, String claims) {
+    return given().body(claims).post(provider + page).asString();
+  }
+
+  private String token(long seconds, String groups) {
+    return token(
+        "/sign", claims(provider, OpenIdProvider.CLIENT, seconds, ",\"groups\":" + groups));
+  }
+
+  // ---- programs
+
+  @Test
+  void whomTheProviderVouchesForHasTheRolesOfTheirGroups() {
+    String jane = token(300, GROUPS);
+    as(jane)
+        .get(ACCESS + "/me")
+        .then()
+        .statusCode(200)
+        .body("name", equalTo("sso:jane"))
+        .body("roles", contains("shop"));
+    as(admin).put("/api/v1/namespaces/signed-on");
+    String item = "/api/v1/namespaces/signed-on/configs/a";
+    as(jane).contentType("text/plain").body("x".repeat(100_000)).put(item).then().statusCode(201);
+    as(jane)
+        .get("/api/v1/namespaces/signed-on/history/a")
+        .then()
+        .body("releases.author", contains("sso:jane"));
+    as(jane).get("/api/v1/cluster").then().statusCode(403);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/sign,  PROVIDER,               muster-test, -1,  expired",
+    "/sign,  PROVIDER,               others,      300, (aud)",
+    "/sign,  http://elsewhere.test,  muster-test, 300, (iss)",
+    "/forge, PROVIDER,               muster-test, 300, signed",
+  })
+  void othersAreNobody(String page, String issuer, String audience, long seconds, String why) {
+    String claims = claims(issuer.replace("PROVIDER", provider), audience, seconds, "");
+    as(token(page, claims))
+        .get(ACCESS + "/me")
+        .then()
+        .statusCode(401)
+        .contentType("application/problem+json")
+        .body("code", equalTo("invalid-token"))
+        .body("detail", containsString(why));
+  }
+
+  @Test
+  void whoIsInNoGroupThatARoleNamesIsToldSo() {
+    String joe = token(300, "[\"sales\"]");
+    as(joe).get(ACCESS + "/me").then().statusCode(200).body("roles", empty());
+    as(joe)
+        .get("/api/v1/namespaces")
+        .then()
+        .statusCode(403)
+        .body("code", equalTo("not-allowed"))
+        .body("detail", allOf(containsString("sso:jane"), containsString("group:sales")));
+    role("sso:jane");
+    as(joe).get("/api/v1/namespaces").then().statusCode(200);
+  }
+
+  @Test
+  void whoWaitsIsToldNothingOnceTheRoleNamesOthers() throws Exception {
+    var waiting = waitAs(300, "renamed");
+    assertFalse(waiting.isDone());
+    role("group:others");
+    change("renamed");
+    assertEquals(403, waiting.get().statusCode());
+  }
+
+  @Test
+  void whoWaitsIsToldNothingOnceTheSignOnIsOver() throws Exception {
+    int seconds = 2;
+    var waiting = waitAs(seconds, "ended");
+    while (waiting.isDone()) { // on a slow machine, the token was over before
+      seconds *= 2;
+      assertTrue(seconds < 100, waiting.get().toString());
+      waiting = waitAs(seconds, "ended");
+    }
+    long end = System.currentTimeMillis() + seconds * 1_000L;
+    Http.await("the token has expired", () -> System.currentTimeMillis() > end);
+    change("ended");
+    assertEquals(401, waiting.get().statusCode());
+  }
+
+  /** Until it waits, or is answered at once. */
+  private CompletableFuture<HttpResponse<String>> waitAs(int seconds, String namespace) {
+    as(admin).put("/api/v1/namespaces/" + namespace);
+    change(namespace);
+    String item = Http.item(namespace, "a");
+    String etag = as(admin).get(item).getHeader("ETag");
+    Http.await("nobody waits", () -> watchers.count() == 0);
+    String token = "Bearer " + token(seconds, GROUPS);
+    var waiting =
+        Http.getLater(item, "Authorization", token, "If-None-Match", etag, "Prefer", "wait=30");
+    Http.await("it waits", () -> watchers.count() > 0 || waiting.isDone());
+    return waiting;
+  }
+
+  private void change(String namespace) {
+    as(admin)
+        .contentType("text/plain")
+        .body(Instant.now().toString())
+        .put(Http.item(namespace, "a"));
+  }
+
+  // ---- browsers
+
+  @Test
+  void aBrowserSignsOnAtTheProvider() {
+    given().get(ACCESS + "/me").then().statusCode(401).body("singleSignOn", equalTo(true));
+    Response away = given().redirects().follow(false).get(SingleSignOn.PATH);
+    assertEquals(302, away.statusCode());
+    assertTrue(away.getHeader("Location").startsWith(provider + "/authorize?"));
+    Map<String, String> asked = query(away.getHeader("Location"));
+    assertEquals("S256", asked.get("code_challenge_method"));
+    assertTrue(asked.get("redirect_uri").endsWith(SingleSignOn.PATH));
+
+    String claims =
+        claims(
+            provider,
+            OpenIdProvider.CLIENT,
+            300,
+            ",\"groups\":" + GROUPS + ",\"nonce\":\"" + asked.get("nonce") + "\"");
+    Response back = comeBack(away.getCookies(), asked.get("state"), claims);
+    assertEquals(303, back.statusCode(), back.asString());
+    assertEquals("../../../", back.getHeader("Location"));
+    assertEquals("", back.getCookie(Authenticator.COOKIE));
+    String kept =
+        back.getHeaders().getValues("Set-Cookie").stream()
+            .filter(cookie -> cookie.startsWith("q_session="))
+            .collect(Collectors.joining("\n"));
+    assertTrue(kept.matches("q_session=e.*"), kept); // a single one
+    assertTrue(kept.contains("HTTPOnly") && kept.contains("SameSite=Strict"), kept);
+    as(admin)
+        .get("/api/v1/audit?action=sign-in&kind=single-sign-on")
+        .then()
+        .body("records[0].who", equalTo("sso:jane"))
+        .body("records[0].outcome", equalTo("done"));
+
+    Map<String, String> session = Map.of("q_session", back.getCookie("q_session"));
+    given().cookies(session).get(ACCESS + "/me").then().body("name", equalTo("sso:jane"));
+    given()
+        .cookies(session)
+        .header("Sec-Fetch-Site", "cross-site")
+        .put("/api/v1/namespaces/csrf")
+        .then()
+        .statusCode(403)
+        .body("code", equalTo("foreign-origin"));
+    given().cookie("q_session", "forged").get(ACCESS + "/me").then().statusCode(401);
+    given()
+        .cookies(session)
+        .delete(ACCESS + "/session")
+        .then()
+        .statusCode(200)
+        .cookie("q_session", equalTo(""));
+  }
+
+  @Test
+  void aBrowserWhoseSignOnIsOverSignsInOtherwiseOrOut() {
+    String session = ACCESS + "/session";
+    RequestSpecification over = given().cookie("q_session", "over");
+    over.get(ACCESS + "/me").then().statusCode(401);
+    over.contentType(ContentType.JSON)
+        .body(Map.of("token", admin))
+        .post(session)
+        .then()
+        .statusCode(200);
+    given()
+        .cookie("q_session", "over")
+        .delete(session)
+        .then()
+        .statusCode(200)
+        .cookie("q_session", equalTo(""));
+  }
+
+  @Test
+  void aSignOnThatTheBrowserHasNotBegunIsNone() {
+    String claims = claims(provider, OpenIdProvider.CLIENT, 300, "");
+    Response away = given().redirects().follow(false).get(SingleSignOn.PATH);
+    Response of = comeBack(away.getCookies(), "another", claims);
+    assertTrue(of.getCookie("q_session") == null, of.asString());
+    String state = query(away.getHeader("Location")).get("state");
+    Response replayed = comeBack(away.getCookies(), state, claims); // without its nonce
+    assertEquals(401, replayed.statusCode());
+    assertTrue(replayed.getCookie("q_session") == null);
+  }
+
+  private static Response comeBack(Map<String, String> cookies, String state, String claims) {
+    return given()
+        .redirects()
+        .follow(false)
+        .cookies(cookies)
+        .queryParam("state", state)
+        .queryParam(
+            "code",
+            Base64.getUrlEncoder()
+                .withoutPadding()
+                .encodeToString(claims.getBytes(StandardCharsets.UTF_8)))
+        .get(SingleSignOn.PATH);
+  }
+
+  private static Map<String, String> query(String url) {
+    return Arrays.stream(URI.create(url).getRawQuery().split("&"))
+        .map(field -> field.split("=", 2))
+        .collect(
+            Collectors.toMap(
+                field -> field[0], field -> URLDecoder.decode(field[1], StandardCharsets.UTF_8)));
+  }
+}

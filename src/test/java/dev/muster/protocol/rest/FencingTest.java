@@ -1,0 +1,208 @@
+package dev.muster.protocol.rest;
+
+import static dev.muster.protocol.rest.discovery.InstancesResourceTest.problem;
+import static io.restassured.RestAssured.given;
+import static org.hamcrest.Matchers.equalTo;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.muster.protocol.rest.coordination.CoordinationRequests;
+import dev.muster.protocol.rest.coordination.CoordinationRequests.Client;
+import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.response.Response;
+import io.restassured.specification.RequestSpecification;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@QuarkusTest
+class FencingTest {
+  private CoordinationRequests world;
+  private Client one;
+  private Client two;
+
+  @BeforeEach
+  void open() {
+    world = new CoordinationRequests();
+    one = Client.open();
+    two = Client.open();
+  }
+
+  /** A write that can be fenced. */
+  interface Write {
+    Response send(RequestSpecification request, String namespace);
+  }
+
+  private static Arguments write(String name, Write write) {
+    return Arguments.of(name, write);
+  }
+
+  private static String at(String namespace, String rest) {
+    return Http.API + "/namespaces/" + namespace + rest;
+  }
+
+  static Stream<Arguments> writes() {
+    return Stream.of(
+        write("put", (r, n) -> r.body("a=3").put(at(n, "/configs/app.properties"))),
+        write("delete", (r, n) -> r.delete(at(n, "/configs/app.properties"))),
+        write(
+            "patch",
+            (r, n) ->
+                r.contentType("application/merge-patch+json")
+                    .body("{\"a\":3}")
+                    .patch(at(n, "/configs/app.json"))),
+        write("property", (r, n) -> r.body("3").put(at(n, "/properties/app.properties?key=a"))),
+        write("remove property", (r, n) -> r.delete(at(n, "/properties/app.properties?key=a"))),
+        write(
+            "metadata",
+            (r, n) ->
+                r.contentType("application/json")
+                    .body("{\"owner\":\"me\"}")
+                    .put(at(n, "/metadata/app.properties"))),
+        write("rollback", (r, n) -> r.post(at(n, "/history/app.properties?rollback=1"))),
+        write(
+            "schema",
+            (r, n) ->
+                r.contentType("application/json")
+                    .body("{\"type\":\"object\"}")
+                    .put(at(n, "/schemas/app.json"))),
+        write(
+            "service",
+            (r, n) ->
+                r.contentType("application/json")
+                    .body("{\"owner\":\"me\"}")
+                    .put(at(n, "/services/cart"))),
+        write(
+            "weights",
+            (r, n) ->
+                r.contentType("application/json")
+                    .body("{\"weights\":[{\"where\":\"zone=a\",\"weight\":5}]}")
+                    .put(at(n, "/services/cart/weights"))),
+        write(
+            "add to a counter",
+            (r, n) ->
+                r.contentType("application/json").body("{\"add\":1}").post(at(n, "/counters/c"))),
+        write(
+            "set a counter",
+            (r, n) ->
+                r.contentType("application/json").body("{\"value\":7}").put(at(n, "/counters/c"))),
+        write("enqueue", (r, n) -> r.body("x").post(at(n, "/queues/q/items"))),
+        write("raise a barrier", (r, n) -> r.put(at(n, "/barriers/b"))));
+  }
+
+  private void prepare() {
+    Http.put(world.namespace, "app.properties", "a=1");
+    Http.put(world.namespace, "app.properties", "a=2");
+    given()
+        .config(Http.AS_IS)
+        .contentType("application/json")
+        .body("{\"a\":1}")
+        .put(Http.item(world.namespace, "app.json"))
+        .then()
+        .statusCode(201);
+  }
+
+  private long revision() {
+    return Long.parseLong(
+        given().get(Http.API + "/cluster?consistency=linearizable").header("Muster-Revision"));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("writes")
+  void aWriteBehindAStaleTokenNeverHappens(String name, Write write) {
+    prepare();
+    long stale = world.acquire("orders", one);
+    one.with().delete(world.claim("orders", one)).then().statusCode(200);
+    long token = world.acquire("orders", two);
+    long before = revision();
+
+    problem(write.send(fenced("orders=" + stale), world.namespace), 412, "stale-token");
+    assertEquals(before, revision());
+    Response done = write.send(fenced("orders=" + token), world.namespace);
+    assertEquals(2, done.statusCode() / 100, done.asString());
+  }
+
+  private static RequestSpecification fenced(String fence) {
+    return given().config(Http.AS_IS).contentType("text/plain").header(Fencing.HEADER, fence);
+  }
+
+  @Test
+  void whatIsAsWishedAlreadyIsRefusedToo() {
+    prepare();
+    long stale = world.acquire("orders", one);
+    one.with().delete(world.claim("orders", one)).then().statusCode(200);
+    problem(
+        fenced("orders=" + stale).body("a=2").put(Http.item(world.namespace, "app.properties")),
+        412,
+        "stale-token");
+  }
+
+  @Test
+  void theTreeIsFencedByFullNames() {
+    String path = Http.API + "/tree/fenced-" + world.namespace;
+    long token = world.acquire("orders", one);
+    String fence = world.namespace + "/locks/orders=" + token;
+    fenced(fence).body("x").put(path).then().statusCode(201);
+    problem(fenced("orders=" + token).body("y").put(path), 400, "invalid-fence");
+    one.with().delete(world.claim("orders", one)).then().statusCode(200);
+    problem(fenced(fence).body("y").put(path), 412, "stale-token");
+    problem(fenced(fence).delete(path), 412, "stale-token");
+    given().delete(path).then().statusCode(200);
+  }
+
+  @Test
+  void aTermIsAFenceAndSeveralAllHaveToHold() {
+    long token = world.acquire("orders", one);
+    long term =
+        one.with().put(world.candidate("e", one)).then().extract().jsonPath().getLong("term");
+    String item = Http.item(world.namespace, "app");
+    String both = "orders=" + token + ", elections/e=" + term;
+    fenced(both).body("1").put(item).then().statusCode(201);
+    one.with().delete(world.candidate("e", one)).then().statusCode(200);
+    fenced(both)
+        .body("2")
+        .put(item)
+        .then()
+        .statusCode(412)
+        .body("code", equalTo("stale-token"))
+        .body("election", equalTo("e"))
+        .body("token", equalTo((int) term));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "orders",
+        "orders=",
+        "orders=x",
+        "orders=-1",
+        "=1",
+        "a b=1",
+        "counters/c=1",
+        "a/b/c/d=1",
+        "",
+        "orders=1,",
+        "-/locks/orders=1",
+        "orders=99999999999999999999"
+      })
+  void fencesAreChecked(String fence) {
+    problem(fenced(fence).body("1").put(Http.item(world.namespace, "app")), 400, "invalid-fence");
+  }
+
+  @Test
+  void aFenceThatNobodyWouldLookAtIsRefused() {
+    RequestSpecification read = fenced("orders=1");
+    problem(read.get(Http.item(world.namespace, "app")), 400, "fence-not-supported");
+    problem(fenced("orders=1").delete(world.base), 400, "fence-not-supported");
+    problem(fenced("orders=1").get(Http.API + "/nothing"), 400, "fence-not-supported");
+  }
+
+  @Test
+  void aTokenOfALockThatDoesNotExistIsStale() {
+    problem(
+        fenced("nothing=1").body("1").put(Http.item(world.namespace, "app")), 412, "stale-token");
+  }
+}

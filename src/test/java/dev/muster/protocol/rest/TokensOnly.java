@@ -1,0 +1,21 @@
+package dev.muster.protocol.rest;
+
+import dev.muster.config.secret.Keys;
+import io.quarkus.test.junit.QuarkusTestProfile;
+import java.util.Map;
+
+/** A node that lets in who shows a token, also on this machine, and that keeps secrets. */
+public class TokensOnly implements QuarkusTestProfile {
+  @Override
+  public Map<String, String> getConfigOverrides() {
+    return Map.of(
+        "muster.checks.allow",
+        "127.0.0.1",
+        "muster.access.tokens-on-loopback",
+        "true",
+        "muster.data.dir",
+        "target/test-data/${test.fork:0}/tokens-only",
+        "muster.secrets.keys",
+        Keys.text("test"));
+  }
+}

@@ -1,0 +1,49 @@
+package dev.muster.protocol.rest.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.muster.protocol.rest.config.effective.PreviewBody;
+import dev.muster.protocol.rest.config.effective.PreviewBody.ItemChange;
+import dev.muster.protocol.rest.config.review.ChangeRequestBody;
+import dev.muster.protocol.rest.config.review.ChangeRequestBody.WantedItem;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+/** What is tried in a preview and what is requested name their items alike. */
+class ItemChangesTest {
+  private static Executable requested(String... items) {
+    List<WantedItem> changes =
+        Arrays.stream(items)
+            .map(
+                item ->
+                    new WantedItem(
+                        item, null, "1", null, null, null, null, null, null, null, null, null))
+            .toList();
+    return () -> new ChangeRequestBody(changes).wishes(item -> false);
+  }
+
+  private static Executable tried(String... items) {
+    List<ItemChange> changes =
+        Arrays.stream(items).map(item -> new ItemChange(item, null, "1", null)).toList();
+    return () -> new PreviewBody(changes, null).edits();
+  }
+
+  private static void refused(ErrorCode code, Executable read) {
+    ServiceException problem = assertThrows(ServiceException.class, read);
+    assertEquals(code, problem.code());
+    assertEquals("changes[1].item", problem.members().get("field"));
+  }
+
+  @Test
+  void eachChangeNamesAnItemOfItsOwn() {
+    refused(ErrorCode.MISSING_FIELD, requested("a", null));
+    refused(ErrorCode.MISSING_FIELD, tried("a", null));
+    refused(ErrorCode.INVALID_FIELD, requested("a", "a"));
+    refused(ErrorCode.INVALID_FIELD, tried("a", "a"));
+  }
+}

@@ -1,0 +1,97 @@
+package dev.muster.protocol.rest.config;
+
+import static io.restassured.RestAssured.given;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.nullValue;
+
+import dev.muster.protocol.rest.Http;
+import dev.muster.protocol.rest.config.effective.EffectiveRequests;
+import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.response.ValidatableResponse;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@QuarkusTest
+class PublishWarningsTest extends EffectiveRequests {
+  private ValidatableResponse send(String method, String target, String body) {
+    return given()
+        .contentType(method.equals("POST") ? "application/json" : "text/plain; charset=utf-8")
+        .body(body)
+        .request(method, Http.API + "/namespaces/" + namespace + "/" + target)
+        .then();
+  }
+
+  private static void warns(ValidatableResponse response, String text) {
+    response.body("warnings", contains(containsString(text)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "cart/application.yml | - a | must be a mapping",
+        "application.yml | muster.include: db.yml | includes 'db.yml'",
+        "cart-prod.yml | a: ${a} | with profile prod fails: Circular reference in cart-prod.yml",
+        "cart.properties | %qa.a=${a} | with profile qa",
+        "cart.yml | spring.profiles: (a | malformed",
+        "cart+eu.yml?labels=for.zone=eu | a: ${a} | a -> a"
+      })
+  void aLayerThatBreaksAConfigurationIsPublishedWithAWarning(
+      String item, String content, String warning) {
+    warns(send("PUT", "configs/" + item, content).statusCode(201), warning);
+  }
+
+  @Test
+  void everyWayToChangeAnIncludedItemWarns() {
+    put("shared/db.yml", "host: db1");
+    send("PUT", "configs/cart/application.yml", "muster.include: shared/db.yml\nurl: ${host}")
+        .statusCode(201)
+        .body("warnings", nullValue());
+    warns(send("PUT", "rollouts/shared/db.yml?percent=1", "host: ${url}"), "host -> url -> host");
+    warns(send("POST", "rollouts/shared/db.yml?promote=true", ""), "host -> url -> host");
+    warns(send("PUT", "properties/shared/db.yml?key=host", "${host}"), "host -> host");
+    warns(send("DELETE", "configs/shared/db.yml", ""), "includes 'shared/db.yml'");
+  }
+
+  @Test
+  void itemsThatNoFailingConfigurationUsesDoNotWarn() {
+    put("cart.yml", "a: ${a}");
+    send("PUT", "configs/billing.yml", "b: ${c:1}").statusCode(201).body("warnings", nullValue());
+    send("PUT", "configs/flow-rules.json", "[1]").statusCode(201).body("warnings", nullValue());
+  }
+
+  @Test
+  void aChangeRequestWarnsBeforeItIsPublished() {
+    put("shared/db.yml", "host: db1");
+    put("cart.yml", "muster.include: shared/db.yml");
+    int number =
+        send(
+                "POST",
+                "change-requests?author=ci",
+                "{\"changes\": [{\"item\": \"shared/db.yml\", \"delete\": true}]}")
+            .statusCode(201)
+            .extract()
+            .path("number");
+    warns(
+        given().get(Http.API + "/namespaces/" + namespace + "/change-requests/" + number).then(),
+        "includes 'shared/db.yml'");
+  }
+
+  @Test
+  void aTransferPointsOutProfileFilesInTheWrongFolder() {
+    String source = Http.namespace();
+    Http.put(source, "gateway/shop-gateway-prod.yml", "k: 1");
+    warns(send("POST", "copy?from=" + source, ""), "root=FOLDER");
+  }
+
+  @Test
+  void aTransferIsCheckedAsAWhole() {
+    String source = Http.namespace();
+    Http.put(source, "billing.yml", "muster.include: shared/db.yml");
+    Http.put(source, "cart.yml", "muster.include: shared/mq.yml");
+    Http.put(source, "shared/db.yml", "host: db1");
+    warns(send("POST", "copy?from=" + source, "").statusCode(200), "includes 'shared/mq.yml'");
+  }
+}

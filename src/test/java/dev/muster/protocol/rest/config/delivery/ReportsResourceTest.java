@@ -1,0 +1,109 @@
+package dev.muster.protocol.rest.config.delivery;
+
+import static io.restassured.RestAssured.given;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.nullValue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.muster.protocol.rest.Http;
+import dev.muster.protocol.rest.WaitingRequests;
+import io.quarkus.test.junit.QuarkusTest;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+@QuarkusTest
+class ReportsResourceTest extends WaitingRequests {
+  private static final String ITEM = "app/limits.yaml";
+
+  private String namespace = "";
+  private String reports = "";
+
+  @BeforeEach
+  void publish() {
+    namespace = Http.namespace();
+    reports = Http.API + "/namespaces/" + namespace + "/reports/" + ITEM;
+    Http.put(namespace, ITEM, "max: 1");
+  }
+
+  /** The revision that a client is given. */
+  private int read(String client) {
+    return Integer.parseInt(
+        Http.getLater(Http.item(namespace, ITEM), "Muster-Client", client)
+            .join()
+            .headers()
+            .firstValue("ETag")
+            .orElseThrow()
+            .replace("\"", ""));
+  }
+
+  private void poll(String client, long revision) {
+    given()
+        .contentType("application/json")
+        .header("Muster-Client", client)
+        .body(
+            "{\"content\":true,\"items\":[{\"namespace\":\"%s\",\"name\":\"%s\",\"revision\":%d}]}"
+                .formatted(namespace, ITEM, revision))
+        .post(Http.API + "/poll")
+        .then()
+        .statusCode(200);
+  }
+
+  private List<String> clients(String query) {
+    return given().get(reports + query).then().extract().path("reports.client");
+  }
+
+  @Test
+  void itIsKnownWhoHasWhatAndWhoIsBehind() {
+    given().get(reports).then().body("reports", empty()).body("behind", equalTo(0));
+    int first = read("cart");
+    poll("web", 0);
+    Http.await("both are known", () -> clients("").equals(List.of("cart", "web")));
+    given().header("Muster-Client", "cart").put(reports + "?revision=" + first);
+
+    Http.put(namespace, ITEM, "max: 2");
+    poll("web", first);
+    Http.await("one is behind", () -> clients("?behind=true").equals(List.of("cart")));
+    int second = read("nobody-else");
+    Http.await("another comes", () -> clients("").size() == 3);
+    given().header("Muster-Client", "web").put(reports + "?failed=overload&revision=" + second);
+    given()
+        .get(reports)
+        .then()
+        .body("current", equalTo(second))
+        .body("clients", equalTo(3))
+        .body("failed", equalTo(1))
+        .body("behind", equalTo(1))
+        .body("revisions.revision", contains(second, first))
+        .body("revisions.received", contains(2, 2))
+        .body("revisions.applied", contains(0, 1))
+        .body("revisions.failed", contains(1, 0))
+        .body("reports.result", contains("applied", "received", "failed"))
+        .body("reports[0].failure", nullValue())
+        .body("reports[2].failure", equalTo("overload"))
+        .body("reports[2].earlier.revision", contains(first))
+        .body("reports[2].earlier.result", contains("received"));
+    assertEquals(List.of("web"), clients("?failed=true"));
+    assertEquals(List.of("cart", "web"), clients("?revision=" + first));
+    assertEquals(List.of(), clients("?failed=true&revision=" + first));
+  }
+
+  /** The number of the release, for example. */
+  @Test
+  void whoReportsOnWhatTheItemNeverWasIsToldWhatItIs() {
+    int given = read("cart");
+    for (int never : new int[] {1, given + 1_000_000}) {
+      given()
+          .header("Muster-Client", "cart")
+          .put(reports + "?revision=" + never)
+          .then()
+          .statusCode(404)
+          .body("code", equalTo("unknown-release"))
+          .body("detail", containsString("Send the ETag"))
+          .body("actual", equalTo(given));
+    }
+  }
+}

@@ -1,0 +1,475 @@
+package dev.muster.protocol.rest.config.review;
+
+import static io.restassured.RestAssured.given;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.hasItems;
+import static org.hamcrest.Matchers.not;
+import static org.hamcrest.Matchers.nullValue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.ledger.Ledger;
+import dev.muster.protocol.rest.Http;
+import dev.muster.protocol.rest.TokensOnly;
+import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.TestProfile;
+import io.restassured.http.ContentType;
+import io.restassured.response.ValidatableResponse;
+import io.restassured.specification.RequestSpecification;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** On a node that asks for tokens: who approves what has to be known. */
+@QuarkusTest
+@TestProfile(TokensOnly.class)
+class ChangeRequestResourceTest {
+  private static final String CHANGES =
+      """
+      {"changes": [
+        {"item": "web/limits.yaml", "content": "max: 2"},
+        {"item": "web/old", "delete": true}]}
+      """;
+
+  @ConfigProperty(name = "muster.data.dir")
+  Path data;
+
+  @Inject Ledger ledger;
+
+  private String admin = "";
+  private String namespace = "";
+  private String requests = "";
+  private String ann = "";
+  private String bob = "";
+
+  @BeforeEach
+  void demandReview() throws IOException {
+    Path file = data.resolve("admin-token");
+    Http.await("the first token is there", () -> Files.exists(file));
+    admin = Files.readString(file).trim();
+    Http.await("it counts", () -> as(admin).get(Http.API + "/access/me").statusCode() == 200);
+    String own = "reviewed-" + Long.toString(System.nanoTime(), 36);
+    namespace = Http.API + "/namespaces/" + own;
+    requests = namespace + "/change-requests";
+    as(admin).put(namespace).then().statusCode(201);
+    as(admin).body("max: 1").put(namespace + "/configs/web/limits.yaml").then().statusCode(201);
+    as(admin).body("x").put(namespace + "/configs/web/old").then().statusCode(201);
+    ann = token("ann-" + own, "publish", "/namespaces/" + own + "/configs/web");
+    bob = token("bob-" + own, "approve", "/namespaces/" + own);
+    rule("{\"approvals\": 1}").statusCode(200);
+  }
+
+  private static RequestSpecification as(String token) {
+    return given().header("Authorization", "Bearer " + token);
+  }
+
+  private String token(String name, String verb, String on) {
+    as(admin)
+        .contentType(ContentType.JSON)
+        .body("{\"grants\":[{\"verbs\":[\"read\",\"%s\"],\"on\":\"%s\"}]}".formatted(verb, on))
+        .put(Http.API + "/access/roles/" + name)
+        .then()
+        .statusCode(201);
+    return as(admin)
+        .contentType(ContentType.JSON)
+        .body(Map.of("name", name, "roles", new String[] {name}))
+        .post(Http.API + "/access/tokens")
+        .then()
+        .statusCode(201)
+        .extract()
+        .path("token");
+  }
+
+  private ValidatableResponse rule(String json) {
+    return as(admin).contentType(ContentType.JSON).body(json).put(namespace).then();
+  }
+
+  private String request(String token, String changes) {
+    int number =
+        as(token)
+            .contentType(ContentType.JSON)
+            .body(changes)
+            .post(requests + "?message=more")
+            .then()
+            .statusCode(201)
+            .extract()
+            .path("number");
+    return requests + "/" + number;
+  }
+
+  private ValidatableResponse act(String token, String request, String query) {
+    return as(token).post(request + "?action=" + query).then();
+  }
+
+  private String read(String item) {
+    return as(admin).get(namespace + "/configs/" + item).asString();
+  }
+
+  @Test
+  void whatOthersApproveIsPublishedAtOnce() {
+    as(ann)
+        .body("max: 3")
+        .put(namespace + "/configs/web/limits.yaml")
+        .then()
+        .statusCode(409)
+        .body("code", equalTo("review-needed"))
+        .body("approvals", equalTo(1));
+    String request = request(ann, CHANGES);
+    as(bob)
+        .get(request)
+        .then()
+        .statusCode(200)
+        .body("request.state", equalTo("open"))
+        .body("request.message", equalTo("more"))
+        .body("request.items", contains("web/limits.yaml", "web/old"))
+        .body("changes[0].unified", containsString("-max: 1\n"))
+        .body("changes[0].moved", equalTo(false))
+        .body("changes[1].delete", equalTo(true))
+        .body("blocked", equalTo("review-needed"));
+    act(bob, request, "approve").statusCode(400).body("parameter", equalTo("version"));
+    act(ann, request, "approve&version=1").statusCode(403).body("verb", equalTo("approve"));
+    act(admin, request, "publish").statusCode(409).body("code", equalTo("review-needed"));
+    act(bob, request, "approve&version=1").statusCode(200);
+    act(bob, request, "publish").statusCode(403).body("verb", equalTo("publish"));
+    act(ann, request, "publish").statusCode(200);
+    assertEquals("max: 2", read("web/limits.yaml"));
+    as(admin).get(namespace + "/configs/web/old").then().statusCode(404);
+    act(ann, request, "publish").statusCode(409).body("code", equalTo("change-request-ended"));
+    as(bob).get(requests + "?open=true").then().statusCode(200).body("requests", empty());
+    as(bob).get(requests).then().body("requests[0].state", equalTo("published"));
+    as(admin)
+        .get(Http.API + "/audit?subject=" + request.substring(Http.API.length() + 1))
+        .then()
+        .body(
+            "records.action",
+            hasItems("change-request.create", "change-request.approve", "change-request.publish"));
+  }
+
+  @Test
+  void reviewersCommentWithdrawApprovalsAndReject() {
+    String request = request(ann, CHANGES);
+    String reader =
+        token(
+            "reader-" + namespace.substring(namespace.lastIndexOf('/') + 1), "lock", "/namespaces");
+    act(reader, request, "comment&message=hi").statusCode(403);
+    act(bob, request, "comment").statusCode(400).body("parameter", equalTo("message"));
+    act(bob, request, "comment&message=" + "x".repeat(2_049))
+        .body("limit", equalTo("release.message"));
+    act(bob, request, "comment&message=why").statusCode(200);
+    act(bob, request, "approve&version=1").statusCode(200);
+    act(ann, request, "comment&message=load").statusCode(200);
+    act(admin, request, "unapprove").statusCode(422).body("code", equalTo("inapplicable-change"));
+    as(ann).get(request).then().body("blocked", nullValue());
+    act(bob, request, "unapprove").statusCode(200);
+    act(ann, request, "publish").statusCode(409).body("code", equalTo("review-needed"));
+
+    act(ann, request, "reject&version=1&message=no")
+        .statusCode(403)
+        .body("verb", equalTo("approve"));
+    act(bob, request, "reject&message=no").statusCode(400).body("parameter", equalTo("version"));
+    act(bob, request, "reject&version=1").statusCode(400).body("parameter", equalTo("message"));
+    act(bob, request, "reject&version=1&message=no").statusCode(200);
+    act(admin, request, "publish&force=true").body("code", equalTo("change-request-ended"));
+    as(reader)
+        .get(request)
+        .then()
+        .body("request.state", equalTo("rejected"))
+        .body("comments.action", contains("comment", "comment", "reject"))
+        .body("comments.message", contains("why", "load", "no"));
+    as(bob).get(requests + "?open=true").then().body("requests", empty());
+    as(admin)
+        .get(Http.API + "/audit?subject=" + request.substring(Http.API.length() + 1))
+        .then()
+        .body(
+            "records.action",
+            hasItems(
+                "change-request.comment", "change-request.unapprove", "change-request.reject"));
+  }
+
+  private void publishDirectly(String item, String content) {
+    rule("{\"approvals\": 0}").statusCode(200);
+    as(admin).body(content).put(namespace + "/configs/" + item).then().statusCode(200);
+  }
+
+  @Test
+  void contentIsHiddenOnceItsItemIsSecret() {
+    String request = request(ann, CHANGES);
+    publishDirectly("web/limits.yaml?secret=true", "max: 7");
+    Runnable assertHidden =
+        () ->
+            as(admin)
+                .get(request)
+                .then()
+                .body("changes[0].secret", equalTo(true))
+                .body(not(containsString("max:")));
+    assertHidden.run();
+    String node =
+        "/tree/muster/change-requests"
+            + namespace.substring(namespace.lastIndexOf('/'))
+            + "/r0000000001/web%252Flimits.yaml";
+    as(admin).urlEncodingEnabled(false).get(Http.API + node).then().statusCode(403);
+    as(admin).delete(namespace + "/configs/web/limits.yaml").then().statusCode(200);
+    assertHidden.run();
+    act(ann, request, "rebase").statusCode(200);
+    assertHidden.run();
+    act(ann, request, "publish").statusCode(200);
+    assertEquals("max: 2", read("web/limits.yaml"));
+    as(ann).get(namespace + "/configs/web/limits.yaml").then().statusCode(403);
+  }
+
+  private ValidatableResponse requestProperty(String token, String fields) {
+    String body = "{'changes': [{'item': 'web/limits.yaml', 'property': " + fields + "}]}";
+    return as(token)
+        .contentType(ContentType.JSON)
+        .body(body.replace('\'', '"'))
+        .post(requests)
+        .then();
+  }
+
+  @Test
+  void aPropertyEditPreservesTheRestOfTheItem() {
+    publishDirectly("web/limits.yaml", "min: 0\nmax: 1 # per user\n");
+    requestProperty(ann, "{'key': 'max', 'value': '2'}").statusCode(201);
+    as(ann)
+        .get(requests + "/1")
+        .then()
+        .body("changes[0].content", equalTo("min: 0\nmax: 2 # per user\n"));
+    requestProperty(ann, "{'key': 'min', 'delete': true}").statusCode(201);
+    as(ann).get(requests + "/2").then().body("changes[0].content", equalTo("max: 1 # per user\n"));
+
+    requestProperty(ann, "{'key': 'max'}").body("field", equalTo("changes[0].property"));
+    requestProperty(ann, "{'value': '2'}").body("field", equalTo("changes[0].property.key"));
+    requestProperty(ann, "{'key': 'max', 'value': '2'}, 'delete': true")
+        .body("field", equalTo("changes[0]"));
+    requestProperty(ann, "{'key': 'max', 'value': '2'}, 'base': 1")
+        .body("code", equalTo("base-moved"));
+
+    publishDirectly("web/limits.yaml?secret=true", "max: 7");
+    requestProperty(ann, "{'key': 'max', 'value': '8'}").statusCode(403);
+    requestProperty(admin, "{'key': 'max', 'value': '8'}").statusCode(201);
+    as(admin).get(requests + "/3").then().body("changes[0].secret", equalTo(true));
+    act(ann, requests + "/3", "publish").statusCode(200);
+    assertEquals("max: 8", read("web/limits.yaml"));
+  }
+
+  @Test
+  void whoTurnsTheReviewOffIsFound() {
+    rule("{\"approvals\": 0}").statusCode(200);
+    as(admin)
+        .get(Http.API + "/audit?action=namespace&subject=" + namespace.substring(8))
+        .then()
+        .body("records[0].who", equalTo("admin"))
+        .body("records[0].facts.approvals", equalTo("0"));
+  }
+
+  /** Who may do everything still needs somebody else. */
+  @Test
+  void nobodyApprovesTheirOwn() {
+    String request = request(admin, CHANGES);
+    act(admin, request, "approve&version=1&author=somebody+else")
+        .statusCode(409)
+        .body("code", equalTo("own-change-request"));
+  }
+
+  @Test
+  void whoMayNotChangeAnItemMakesNoRequestOfIt() {
+    as(ann)
+        .contentType(ContentType.JSON)
+        .body("{\"changes\": [{\"item\": \"db/url\", \"content\": \"x\"}]}")
+        .post(requests)
+        .then()
+        .statusCode(403)
+        .body("on", containsString("/configs/db/url"));
+  }
+
+  @Test
+  void faultsAreToldWhenTheRequestIsMade() {
+    as(ann)
+        .contentType(ContentType.JSON)
+        .body("{\"changes\": [{\"item\": \"web/limits.yaml\", \"content\": \"a: [\"}]}")
+        .post(requests)
+        .then()
+        .statusCode(422)
+        .body("code", equalTo("invalid-content"))
+        .body("detail", containsString("web/limits.yaml"));
+  }
+
+  @Test
+  void aRolloutIsApprovedWithItsSteps() {
+    String wanted =
+        """
+        {"changes": [{"item": "web/limits.yaml", "content": "max: 2",
+          "rollout": {"steps": "%s", "where": "zone=a"}}]}
+        """;
+    as(ann)
+        .contentType(ContentType.JSON)
+        .body(wanted.formatted("5:10m,25"))
+        .post(requests)
+        .then()
+        .statusCode(400)
+        .body("field", equalTo("changes[0].rollout.steps"))
+        .body("detail", containsString("must end with 100"));
+    String request = request(ann, wanted.formatted("5:10m,100"));
+    as(bob)
+        .get(request)
+        .then()
+        .body("changes[0].rollout.steps", equalTo("5:10m,100"))
+        .body("changes[0].rollout.where", containsString("zone"));
+    act(bob, request, "approve&version=1").statusCode(200);
+    act(ann, request, "publish").statusCode(200);
+    assertEquals("max: 1", read("web/limits.yaml"));
+    String rollout = namespace + "/rollouts/web/limits.yaml";
+    as(ann).get(rollout).then().body("rollout.percent", equalTo(5));
+    as(ann).post(rollout + "?promote=true").then().body("code", equalTo("review-needed"));
+    as(ann).post(rollout + "?state=paused").then().statusCode(200);
+  }
+
+  @Test
+  void aMovedBaseIsSaidAndRebased() {
+    String request = request(ann, CHANGES);
+    rule("{\"approvals\": 0}").statusCode(200);
+    as(admin).body("max: 7").put(namespace + "/configs/web/limits.yaml").then().statusCode(200);
+    rule("{\"approvals\": 1}").statusCode(200);
+    act(bob, request, "approve&version=1").statusCode(200);
+    as(bob)
+        .get(request)
+        .then()
+        .body("changes[0].moved", equalTo(true))
+        .body("changes[0].unified", containsString("-max: 7\n"))
+        .body("blocked", equalTo("base-moved"));
+    act(ann, request, "publish").statusCode(409).body("code", equalTo("base-moved"));
+    act(ann, request, "rebase").statusCode(200);
+    as(bob)
+        .get(request)
+        .then()
+        .body("request.version", equalTo(2))
+        .body("request.approvals", empty());
+    act(bob, request, "approve&version=1")
+        .statusCode(409)
+        .body("code", equalTo("change-request-changed"));
+    act(bob, request, "approve&version=2").statusCode(200);
+    act(ann, request, "publish").statusCode(200);
+    assertEquals("max: 2", read("web/limits.yaml"));
+  }
+
+  /** That it then is, other tests see: nobody leads here. */
+  @Test
+  void aRequestIsGivenATimeOnceItCouldBePublished() {
+    String request = request(ann, CHANGES);
+    String time = Instant.now().plusSeconds(3_600).truncatedTo(ChronoUnit.MILLIS).toString();
+    act(ann, request, "publish&at=" + time).statusCode(409).body("code", equalTo("review-needed"));
+    act(bob, request, "approve&version=1").statusCode(200);
+    act(ann, request, "publish&at=2020-01-01T00:00:00Z")
+        .statusCode(400)
+        .body("parameter", equalTo("at"));
+    act(ann, request, "publish&at=" + time).statusCode(200);
+    as(ann)
+        .get(request)
+        .then()
+        .body("request.state", equalTo("scheduled"))
+        .body("request.at", equalTo(time));
+  }
+
+  @Test
+  void thoseThatMissedTheirTimeAreFoundByWhoMayReadAllNamespaces() {
+    String own = namespace.substring(namespace.lastIndexOf('/') + 1);
+    String other = "{\"changes\": [{\"item\": \"web/old\", \"delete\": true}]}";
+    request(ann, CHANGES);
+    String withdrawn = request(ann, other);
+    as(ann).delete(withdrawn).then().statusCode(200);
+    request(ann, other);
+    Map<String, String> missed = Map.of("version", "1", "missed", "it has 0 of 1 approvals");
+    var path = dev.muster.config.review.ChangeRequest.of(own, 3);
+    ledger // as the leader does
+        .submit(
+            new Command.Transact(
+                List.of(), List.of(new Change.SetAttributes(path, Change.attributes(missed)))))
+        .join();
+
+    String all = Http.API + "/change-requests";
+    as(ann).get(all + "?missed=true").then().statusCode(403);
+    String ofOwn = "requests.findAll { it.namespace == '" + own + "' }.request";
+    as(admin)
+        .get(all + "?missed=true")
+        .then()
+        .statusCode(200)
+        .body(ofOwn + ".number", contains(3))
+        .body(ofOwn + ".missed", contains("it has 0 of 1 approvals"));
+    as(admin).get(all + "?open=true").then().body(ofOwn + ".number", contains(1, 3));
+    as(admin).get(all).then().body(ofOwn + ".number", contains(1, 2, 3));
+  }
+
+  @Test
+  void inAFrozenNamespaceOnlyAnAdministratorPublishes() {
+    Instant now = Instant.now();
+    rule("{\"freezes\": [{\"from\": \"%s\", \"until\": \"%s\", \"reason\": \"sale\"}]}"
+            .formatted(now.minusSeconds(60), now.plusSeconds(3_600)))
+        .statusCode(200);
+    as(admin)
+        .get(namespace)
+        .then()
+        .body("approvals", equalTo(1))
+        .body("freezes[0].reason", equalTo("sale"));
+    String request = request(ann, CHANGES);
+    act(bob, request, "approve&version=1").statusCode(200);
+    as(ann).get(request).then().body("blocked", equalTo("frozen"));
+    act(ann, request, "publish").statusCode(409).body("code", equalTo("frozen"));
+    act(ann, request, "publish&at=" + now.plusSeconds(1_800))
+        .statusCode(409)
+        .body("code", equalTo("frozen"))
+        .body("reason", equalTo("sale"));
+    act(ann, request, "publish&force=true").statusCode(403).body("verb", equalTo("admin"));
+    act(admin, request, "publish&force=true").statusCode(200);
+    assertEquals("max: 2", read("web/limits.yaml"));
+    as(admin)
+        .get(Http.API + "/audit/acts")
+        .then()
+        .body("records[0].action", equalTo("change-request.force-publish"));
+  }
+
+  @Test
+  void otherContentsAreAnotherVersionAndAWithdrawnRequestIsOver() {
+    String request = request(ann, CHANGES);
+    as(ann)
+        .contentType(ContentType.JSON)
+        .body("{\"changes\": [{\"item\": \"web/bytes\", \"contentBase64\": \"/wA=\"}]}")
+        .put(request)
+        .then()
+        .statusCode(200);
+    as(ann)
+        .get(request)
+        .then()
+        .body("request.version", equalTo(2))
+        .body("changes.item", contains("web/bytes"))
+        .body("changes[0].contentBase64", equalTo("/wA="))
+        .body("changes[0].content", nullValue());
+    as(ann).delete(request).then().statusCode(200);
+    act(bob, request, "approve&version=2")
+        .statusCode(409)
+        .body("code", equalTo("change-request-ended"));
+  }
+
+  @Test
+  void anImportIsRefusedAsAWhole() {
+    byte[] zip = as(admin).get(namespace + "/export").asByteArray();
+    as(admin)
+        .contentType("application/zip")
+        .body(zip)
+        .post(namespace + "/import")
+        .then()
+        .statusCode(409)
+        .body("code", equalTo("review-needed"));
+  }
+}

@@ -1,0 +1,138 @@
+package dev.muster.protocol.rest.coordination;
+
+import static dev.muster.protocol.rest.discovery.InstancesResourceTest.problem;
+import static io.restassured.RestAssured.given;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.nullValue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.coordination.recipe.Barriers;
+import dev.muster.core.Bytes;
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.core.Life;
+import dev.muster.protocol.rest.Http;
+import dev.muster.protocol.rest.WaitingRequests;
+import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.response.Response;
+import java.net.Socket;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+@QuarkusTest
+class BarriersResourceTest extends WaitingRequests {
+  private String namespace;
+  private String barriers;
+  private String release;
+
+  @BeforeEach
+  void nameThem() {
+    namespace = Http.namespace();
+    barriers = Http.API + "/namespaces/" + namespace + "/barriers";
+    release = barriers + "/release";
+  }
+
+  @Test
+  void isRaisedAndLifted() {
+    given().get(release).then().statusCode(200).body("raised", equalTo(false));
+    Response raised = given().put(release);
+    raised.then().statusCode(201).body("raised", equalTo(true));
+    given().put(release).then().statusCode(200).body("revision", equalTo(raised.path("revision")));
+    given()
+        .get(release)
+        .then()
+        .body("raised", equalTo(true))
+        .header("ETag", raised.header("ETag"))
+        .body("sinceMillis", equalTo(raised.path("sinceMillis")));
+    given().get(barriers).then().body("barriers.name", contains("release"));
+    given()
+        .delete(release)
+        .then()
+        .statusCode(200)
+        .body("raised", equalTo(false))
+        .body("sinceMillis", nullValue());
+    given().delete(release).then().statusCode(200).body("raised", equalTo(false));
+    given().get(barriers).then().body("barriers.size()", equalTo(0));
+  }
+
+  @Test
+  void allWhoWaitPassWhenItIsLifted() throws Exception {
+    given().put(release).then().statusCode(201);
+    CompletableFuture<HttpResponse<String>> one = Http.getLater(release, "Prefer", "wait=30");
+    CompletableFuture<HttpResponse<String>> two = Http.getLater(release, "Prefer", "wait=30");
+    awaitParked(2);
+    given().put(barriers + "/another").then().statusCode(201);
+    assertFalse(one.isDone());
+    given().delete(release).then().statusCode(200);
+    for (var each : List.of(one, two)) {
+      assertEquals(200, each.get().statusCode());
+      assertTrue(each.get().body().contains("\"raised\":false"), each.get().body());
+      assertEquals("wait=30", each.get().headers().firstValue("Preference-Applied").orElse(""));
+    }
+  }
+
+  @Test
+  void waitsInVain() throws Exception {
+    given().put(release).then().statusCode(201);
+    HttpResponse<String> answer = Http.getLater(release, "Prefer", "wait=1").get();
+    assertEquals(200, answer.statusCode());
+    assertTrue(answer.body().contains("\"raised\":true"), answer.body());
+  }
+
+  @Test
+  void aClientThatGoesAwayLeavesNothing() throws Exception {
+    given().put(release).then().statusCode(201);
+    try (Socket socket = Http.connect()) {
+      Http.write(socket, "GET " + release + " HTTP/1.1\r\nHost: a\r\nPrefer: wait=60\r\n\r\n");
+      awaitParked(1);
+    }
+    awaitParked(0);
+  }
+
+  @Test
+  void nobodyPassesOnlyBecauseTheNodeIsBehind() throws Exception {
+    var place = Barriers.place(namespace, "release");
+    ledger.holdBack();
+    ledger.submitElsewhere(
+        new Command.Transact(
+            List.of(),
+            List.of(
+                new Change.Ensure(place.path(), Life.persistent()),
+                Change.Create.persistent(Barriers.raised(place), Bytes.EMPTY))));
+    CompletableFuture<HttpResponse<String>> waiting = Http.getLater(release, "Prefer", "wait=30");
+    given().get(release).then().body("raised", equalTo(false));
+    assertFalse(waiting.isDone());
+    ledger.catchUp();
+    awaitParked(1);
+    given().delete(release).then().statusCode(200);
+    assertTrue(waiting.get().body().contains("\"raised\":false"));
+  }
+
+  @Test
+  void aLongPollSeesItRaised() throws Exception {
+    CompletableFuture<HttpResponse<String>> poll =
+        Http.getLater(release, "If-None-Match", "\"0\"", "Prefer", "wait=30");
+    awaitParked(1);
+    given().put(release).then().statusCode(201);
+    assertTrue(poll.get().body().contains("\"raised\":true"), poll.get().body());
+  }
+
+  @Test
+  void refusesWhatIsWrong() {
+    problem(given().put(barriers + "/_a"), 400, "invalid-name");
+    problem(given().header("Prefer", "wait=61").get(release), 400, "wait-too-long");
+    problem(given().header("Prefer", "wait=x").get(release), 400, "invalid-header");
+    problem(given().get(release + "?x=1"), 400, "unknown-parameter");
+    problem(given().put(Http.API + "/namespaces/nowhere/barriers/a"), 404, "unknown-namespace");
+    problem(
+        given().header("Prefer", "wait=1").get(Http.API + "/namespaces/nowhere/barriers/a"),
+        404,
+        "unknown-namespace");
+  }
+}

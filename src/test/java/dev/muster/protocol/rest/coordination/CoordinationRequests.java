@@ -1,0 +1,88 @@
+package dev.muster.protocol.rest.coordination;
+
+import static io.restassured.RestAssured.given;
+
+import dev.muster.protocol.rest.Http;
+import dev.muster.protocol.rest.session.SessionSecrets;
+import io.restassured.response.Response;
+import io.restassured.specification.RequestSpecification;
+import java.net.http.HttpResponse;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** A namespace, and sessions that claim what is in it. */
+public final class CoordinationRequests {
+  public final String namespace = Http.namespace();
+  public final String base = Http.API + "/namespaces/" + namespace;
+
+  /** A session of the test's own. */
+  public record Client(String id, String secret) {
+    public static Client open() {
+      Response opened =
+          given()
+              .contentType("application/json")
+              .body(Map.of("ttlSeconds", 3_600, "owner", "a test"))
+              .post(Http.API + "/sessions");
+      opened.then().statusCode(201);
+      return new Client(opened.path("id"), opened.path("secret"));
+    }
+
+    public RequestSpecification with() {
+      return given().header(SessionSecrets.HEADER, secret);
+    }
+
+    public RequestSpecification with(String json) {
+      return with().contentType("application/json").body(json);
+    }
+
+    /** Sends a request that waits, and does not wait for its answer. */
+    CompletableFuture<HttpResponse<String>> later(
+        String method, String path, String json, int waitSeconds) {
+      return Http.later(
+          method,
+          path,
+          json,
+          SessionSecrets.HEADER,
+          secret,
+          "Content-Type",
+          "application/json",
+          "Prefer",
+          "wait=" + waitSeconds);
+    }
+
+    void end() {
+      with().delete(Http.API + "/sessions/" + id).then().statusCode(200);
+    }
+  }
+
+  String lock(String name) {
+    return base + "/locks/" + name;
+  }
+
+  public String claim(String name, Client client) {
+    return lock(name) + "/claims/" + client.id;
+  }
+
+  String election(String name) {
+    return base + "/elections/" + name;
+  }
+
+  public String candidate(String name, Client client) {
+    return election(name) + "/candidates/" + client.id;
+  }
+
+  String semaphore(String name) {
+    return base + "/semaphores/" + name;
+  }
+
+  String permits(String name, Client client) {
+    return semaphore(name) + "/claims/" + client.id;
+  }
+
+  /** Acquires a lock that is free. */
+  public long acquire(String name, Client client) {
+    Response held = client.with().put(claim(name, client));
+    held.then().statusCode(200);
+    return held.jsonPath().getLong("token");
+  }
+}

@@ -1,0 +1,189 @@
+package dev.muster.protocol.rest.coordination;
+
+import static dev.muster.protocol.rest.discovery.InstancesResourceTest.problem;
+import static io.restassured.RestAssured.given;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.nullValue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.protocol.rest.Http;
+import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.protocol.rest.coordination.CoordinationRequests.Client;
+import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.path.json.JsonPath;
+import io.restassured.response.Response;
+import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+@QuarkusTest
+class DoubleBarriersResourceTest extends WaitingRequests {
+  private String barriers;
+  private String start;
+
+  @BeforeEach
+  void nameThem() {
+    barriers = Http.API + "/namespaces/" + Http.namespace() + "/double-barriers";
+    start = barriers + "/start";
+  }
+
+  private String member(Client session) {
+    return start + "/members/" + session.id();
+  }
+
+  private Response enter(Client session, int members) {
+    return session.with("{\"members\":" + members + "}").put(member(session));
+  }
+
+  private CompletableFuture<HttpResponse<String>> enterLater(Client session, int members) {
+    return session.later("PUT", member(session), "{\"members\":" + members + "}", 30);
+  }
+
+  private CompletableFuture<HttpResponse<String>> leaveLater(Client session) {
+    return session.later("DELETE", member(session), "", 30);
+  }
+
+  @Test
+  void beginsTogetherAndEndsTogether() throws Exception {
+    List<Client> sessions = new ArrayList<>();
+    List<CompletableFuture<HttpResponse<String>>> entering = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      sessions.add(Client.open());
+      entering.add(enterLater(sessions.get(i), 5));
+    }
+    awaitParked(4);
+    given()
+        .get(start)
+        .then()
+        .statusCode(200)
+        .body("open", equalTo(false))
+        .body("needed", equalTo(5))
+        .body("round", nullValue())
+        .body("members.inside", contains(false, false, false, false));
+    assertTrue(entering.stream().noneMatch(CompletableFuture::isDone));
+    sessions.add(Client.open());
+    entering.add(enterLater(sessions.get(4), 5));
+    for (CompletableFuture<HttpResponse<String>> each : entering) {
+      assertEquals(200, each.get().statusCode(), each.get().body());
+      JsonPath body = JsonPath.from(each.get().body());
+      assertTrue(body.getBoolean("open") && body.getBoolean("entered"), each.get().body());
+      assertEquals(5, body.getInt("members"));
+    }
+    given()
+        .get(barriers)
+        .then()
+        .body("doubleBarriers.name", contains("start"))
+        .body("doubleBarriers.open", contains(true));
+
+    List<CompletableFuture<HttpResponse<String>>> leaving = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      leaving.add(leaveLater(sessions.get(i)));
+    }
+    awaitParked(4);
+    assertTrue(leaving.stream().noneMatch(CompletableFuture::isDone));
+    sessions.get(4).end(); // who dies has left
+    for (CompletableFuture<HttpResponse<String>> each : leaving) {
+      assertEquals(200, each.get().statusCode(), each.get().body());
+      assertTrue(each.get().body().contains("\"remaining\":0"), each.get().body());
+    }
+    given().get(start).then().body("open", equalTo(false)).body("members", empty());
+  }
+
+  @Test
+  void tellsHowItStandsToThoseWhoDoNotWait() {
+    Client one = Client.open();
+    Client two = Client.open();
+    enter(one, 2)
+        .then()
+        .statusCode(202)
+        .body("entered", equalTo(true))
+        .body("open", equalTo(false))
+        .body("members", equalTo(1))
+        .body("needed", equalTo(2));
+    Response opened = enter(two, 2);
+    opened.then().statusCode(200).body("open", equalTo(true)).body("members", equalTo(2));
+    enter(one, 2).then().statusCode(200).body("round", equalTo(opened.path("round")));
+    one.with()
+        .delete(member(one))
+        .then()
+        .statusCode(200)
+        .body("left", equalTo(true))
+        .body("remaining", equalTo(1))
+        .body("round", equalTo(opened.path("round")));
+    two.with().delete(member(two)).then().body("remaining", equalTo(0));
+    one.with()
+        .delete(member(one) + "?round=" + opened.path("round"))
+        .then()
+        .statusCode(200)
+        .body("remaining", equalTo(0));
+  }
+
+  @Test
+  void whoComesLateWaitsForTheNextRoundEvenIfTheLastOneDies() throws Exception {
+    Client one = Client.open();
+    enter(one, 1).then().statusCode(200);
+    Client two = Client.open();
+    CompletableFuture<HttpResponse<String>> late = enterLater(two, 1);
+    awaitParked(1);
+    assertFalse(late.isDone());
+    one.end();
+    assertEquals(200, late.get().statusCode(), late.get().body());
+    assertTrue(late.get().body().contains("\"open\":true"), late.get().body());
+  }
+
+  @Test
+  void oneWhoseSessionEndsWaitsNoLonger() throws Exception {
+    Client one = Client.open();
+    CompletableFuture<HttpResponse<String>> waiting = enterLater(one, 2);
+    awaitParked(1);
+    one.end();
+    assertEquals(404, waiting.get().statusCode());
+    assertTrue(waiting.get().body().contains("\"unknown-session\""), waiting.get().body());
+  }
+
+  @Test
+  void oneWhoLeavesElsewhereWaitsNoLonger() throws Exception {
+    Client one = Client.open();
+    CompletableFuture<HttpResponse<String>> waiting = enterLater(one, 2);
+    awaitParked(1);
+    one.with().delete(member(one)).then().statusCode(200).body("remaining", equalTo(0));
+    assertEquals(409, waiting.get().statusCode());
+    assertTrue(waiting.get().body().contains("\"not-held\""), waiting.get().body());
+  }
+
+  @Test
+  void waitsInVain() throws Exception {
+    Client one = Client.open();
+    HttpResponse<String> answer = one.later("PUT", member(one), "{\"members\":2}", 1).get();
+    assertEquals(202, answer.statusCode(), answer.body());
+    given().get(start).then().body("members.session", contains(one.id()));
+  }
+
+  @Test
+  void refusesWhatIsWrong() {
+    Client one = Client.open();
+    Client two = Client.open();
+    enter(one, 2).then().statusCode(202);
+    problem(enter(two, 3), 409, "members-differ").body("needed", equalTo(2));
+    problem(enter(two, 0), 400, "invalid-members");
+    problem(enter(two, 1_001), 400, "invalid-members").body("max", equalTo(1_000));
+    problem(two.with("{}").put(member(two)), 400, "missing-field");
+    problem(two.with("{\"members\":\"2\"}").put(member(two)), 400, "invalid-field");
+    problem(one.with("{\"members\":2}").put(member(two)), 403, "invalid-secret");
+    problem(one.with().delete(member(two)), 403, "invalid-secret");
+    problem(one.with().delete(start + "/members/1"), 404, "unknown-session");
+    problem(
+        two.with("{\"members\":2}").header("Prefer", "wait=61").put(member(two)),
+        400,
+        "wait-too-long");
+    problem(
+        two.with("{\"members\":2}").put(barriers + "/+/members/" + two.id()), 400, "invalid-name");
+  }
+}

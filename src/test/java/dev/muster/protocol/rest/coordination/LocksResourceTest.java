@@ -1,0 +1,478 @@
+package dev.muster.protocol.rest.coordination;
+
+import static dev.muster.protocol.rest.discovery.InstancesResourceTest.problem;
+import static io.restassured.RestAssured.given;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.hasItem;
+import static org.hamcrest.Matchers.hasSize;
+import static org.hamcrest.Matchers.startsWith;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.coordination.Steps;
+import dev.muster.coordination.Turns;
+import dev.muster.coordination.sync.Claims;
+import dev.muster.coordination.sync.Kind;
+import dev.muster.coordination.sync.Released;
+import dev.muster.coordination.sync.SyncKey;
+import dev.muster.ledger.LocalLedger;
+import dev.muster.protocol.rest.Http;
+import dev.muster.protocol.rest.coordination.CoordinationRequests.Client;
+import dev.muster.protocol.rest.session.SessionSecrets;
+import dev.muster.service.watch.WaitingCalls;
+import dev.muster.session.SessionId;
+import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.path.json.JsonPath;
+import io.restassured.response.Response;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@QuarkusTest
+class LocksResourceTest {
+  @Inject WaitingCalls watchers;
+  @Inject LocalLedger ledger;
+
+  private CoordinationRequests world;
+  private Client one;
+  private Client two;
+
+  @BeforeEach
+  void open() {
+    world = new CoordinationRequests();
+    one = Client.open();
+    two = Client.open();
+  }
+
+  @Test
+  void acquiresShowsAndReleases() {
+    given().get(world.lock("orders")).then().statusCode(200).body("held", equalTo(false));
+    Response held = one.with("{\"note\":\"nightly run\"}").put(world.claim("orders", one));
+    held.then().statusCode(200).body("held", equalTo(true));
+    long token = held.jsonPath().getLong("token");
+
+    one.with().put(world.claim("orders", one)).then().statusCode(200);
+    given()
+        .get(world.claim("orders", one))
+        .then()
+        .statusCode(200)
+        .body("token", equalTo((int) token));
+    given()
+        .get(world.lock("orders"))
+        .then()
+        .statusCode(200)
+        .body("held", equalTo(true))
+        .body("holders", hasSize(1))
+        .body("holders[0].session", equalTo(one.id()))
+        .body("holders[0].owner", equalTo("a test"))
+        .body("holders[0].mode", equalTo("write"))
+        .body("holders[0].note", equalTo("nightly run"))
+        .body("holders[0].token", equalTo((int) token))
+        .body("waiters", empty());
+    given()
+        .get(world.base + "/locks")
+        .then()
+        .statusCode(200)
+        .body("locks.name", contains("orders"))
+        .body("total", equalTo(1));
+
+    problem(two.with().put(world.claim("orders", two)), 409, "not-acquired");
+    problem(two.with().delete(world.claim("orders", two)), 409, "not-held");
+    problem(
+        one.with().delete(world.claim("orders", one) + "?token=" + (token - 1)),
+        412,
+        "stale-token");
+    one.with()
+        .delete(world.claim("orders", one) + "?token=" + token)
+        .then()
+        .statusCode(200)
+        .body("released", contains("orders"));
+    problem(one.with().delete(world.claim("orders", one)), 409, "not-held");
+    assertTrue(world.acquire("orders", two) > token, "tokens grow");
+  }
+
+  @Test
+  void whoWaitsGetsItWhenItIsReleased() throws Exception {
+    world.acquire("orders", one);
+    CompletableFuture<HttpResponse<String>> waiting = claimLater("orders", two, 50, "");
+    awaitWaiters("orders", 1);
+    given()
+        .get(world.lock("orders"))
+        .then()
+        .body("waiters[0].session", equalTo(two.id()))
+        .body("waiters[0].position", equalTo(1))
+        .body("waiters[0].waitsFor", contains(one.id()));
+
+    one.with().delete(world.claim("orders", one)).then().statusCode(200);
+
+    HttpResponse<String> granted = waiting.get();
+    assertEquals(200, granted.statusCode(), granted.body());
+    assertTrue(JsonPath.from(granted.body()).getBoolean("held"));
+  }
+
+  @Test
+  void whoWaitedInVainHasLeftTheQueue() throws Exception {
+    world.acquire("orders", one);
+
+    HttpResponse<String> refused = claimLater("orders", two, 1, "").get();
+
+    assertEquals(409, refused.statusCode());
+    assertEquals("not-acquired", JsonPath.from(refused.body()).getString("code"));
+    assertEquals(one.id(), JsonPath.from(refused.body()).getString("holders[0].session"));
+    given().get(world.lock("orders")).then().body("waitersTotal", equalTo(0));
+  }
+
+  @Test
+  void whoStaysKeepsItsPlace() throws Exception {
+    Client three = Client.open();
+    world.acquire("orders", one);
+    two.with()
+        .put(world.claim("orders", two) + "?stay=true")
+        .then()
+        .statusCode(202)
+        .body("held", equalTo(false))
+        .body("position", equalTo(1));
+    HttpResponse<String> still = claimLater("orders", two, 1, "?stay=true").get();
+    assertEquals(202, still.statusCode());
+    three
+        .with()
+        .put(world.claim("orders", three) + "?stay=true")
+        .then()
+        .statusCode(202)
+        .body("position", equalTo(2));
+
+    one.with().delete(world.claim("orders", one)).then().statusCode(200);
+    two.with().put(world.claim("orders", two)).then().statusCode(200).body("held", equalTo(true));
+    given().get(world.claim("orders", three)).then().statusCode(202).body("position", equalTo(1));
+  }
+
+  @Test
+  void aClientThatGoesAwayWhileItWaitsLeavesTheQueue() throws IOException {
+    world.acquire("orders", one);
+    waitFor("orders", two).close();
+    awaitWaiters("orders", 0);
+  }
+
+  @Test
+  void aClientThatGoesAwayWhileItIsGrantedDoesNotHoldIt() throws IOException {
+    world.acquire("orders", one);
+    CompletableFuture<Released> released;
+    Socket leaving = waitFor("orders", two);
+    try (leaving) {
+      ledger.holdBack(); // it has been granted before this node knows
+      released =
+          new Claims(new Steps(ledger, new Turns()))
+              .release(
+                  List.of(new SyncKey(world.namespace, Kind.LOCK, "orders")),
+                  SessionId.parse(one.id()).orElseThrow(),
+                  null);
+    }
+    Http.await("nobody waits", () -> watchers.count() == 0);
+    ledger.catchUp();
+    assertEquals(1, released.join().keys().size());
+    Http.await(
+        "it is free", () -> !given().get(world.lock("orders")).jsonPath().getBoolean("held"));
+  }
+
+  @Test
+  void whoAsksAgainKeepsItsPlaceWhenTheFirstRequestEnds() throws Exception {
+    world.acquire("orders", one);
+    CompletableFuture<HttpResponse<String>> again;
+    Socket leaving = waitFor("orders", two);
+    try (leaving) {
+      again = claimLater("orders", two, 50, "");
+      Http.await("both wait", () -> watchers.count() == 2);
+    }
+    Http.await("one waits", () -> watchers.count() == 1);
+    one.with().delete(world.claim("orders", one)).then().statusCode(200);
+    assertEquals(200, again.get().statusCode(), again.get().body());
+  }
+
+  @Test
+  void aNodeThatStopsTakesNobodysPlace() throws Exception {
+    world.acquire("orders", one);
+    CompletableFuture<HttpResponse<String>> waiting = claimLater("orders", two, 50, "");
+    awaitWaiters("orders", 1);
+    try {
+      watchers.drain(true);
+
+      assertEquals(503, waiting.get().statusCode(), waiting.get().body());
+      assertEquals("unknown", JsonPath.from(waiting.get().body()).getString("outcome"));
+    } finally {
+      watchers.drain(false);
+    }
+    given().get(world.claim("orders", two)).then().statusCode(202).body("position", equalTo(1));
+  }
+
+  @Test
+  void aSessionThatEndsWhileItWaitsIsTold() throws Exception {
+    world.acquire("orders", one);
+    CompletableFuture<HttpResponse<String>> waiting = claimLater("orders", two, 50, "");
+    awaitWaiters("orders", 1);
+
+    two.end();
+
+    assertEquals(404, waiting.get().statusCode());
+    assertEquals("unknown-session", JsonPath.from(waiting.get().body()).getString("code"));
+    given().get(world.lock("orders")).then().body("waitersTotal", equalTo(0));
+  }
+
+  @Test
+  void readersShareIt() {
+    String read = "{\"mode\":\"read\"}";
+    one.with(read).put(world.claim("orders", one)).then().statusCode(200);
+    two.with(read).put(world.claim("orders", two)).then().statusCode(200);
+    given().get(world.lock("orders")).then().body("holders.mode", contains("read", "read"));
+    problem(one.with("{\"mode\":\"write\"}").put(world.claim("orders", one)), 409, "claim-differs")
+        .body(
+            "detail",
+            startsWith(
+                "The session holds lock 'orders' in read mode, but now requests lock 'orders' in"));
+    Client writer = Client.open();
+    problem(writer.with().put(world.claim("orders", writer)), 409, "not-acquired");
+  }
+
+  @Test
+  void severalAreAcquiredTogether() {
+    world.acquire("b", one);
+    problem(two.with().put(world.claim("a,b", two)), 409, "not-acquired");
+    given().get(world.lock("a")).then().body("held", equalTo(false));
+    two.with().put(world.claim("a,b", two) + "?stay=true").then().statusCode(202);
+    given().get(world.lock("a")).then().body("waiters[0].together", contains("a", "b"));
+    one.with().delete(world.claim("b", one)).then().statusCode(200);
+    Response held = given().get(world.claim("a,b", two));
+    held.then().statusCode(200).body("held", equalTo(true));
+    assertEquals(
+        (Integer) held.path("tokens.a"), held.<Integer>path("tokens.b"), "in one revision");
+    two.with().delete(world.claim("a,b", two)).then().statusCode(200);
+    given().get(world.lock("b")).then().body("held", equalTo(false));
+
+    two.with("{\"mode\":\"read\",\"modes\":{\"b\":\"write\"}}")
+        .put(world.claim("a,b", two))
+        .then()
+        .statusCode(200);
+    given().get(world.lock("a")).then().body("holders[0].mode", equalTo("read"));
+    given().get(world.lock("b")).then().body("holders[0].mode", equalTo("write"));
+  }
+
+  @Test
+  void whatIsStillHeldOfSeveralIsReleased() {
+    int token = one.with().put(world.claim("a,b,c", one)).path("tokens.a");
+    given().delete(world.claim("b", one) + "?force=true").then().statusCode(200);
+
+    one.with()
+        .delete(world.claim("a,b,c", one) + "?token=" + token)
+        .then()
+        .statusCode(200)
+        .body("released", contains("a", "c"))
+        .body("notHeld", contains("b"));
+    problem(one.with().delete(world.claim("a,b,c", one) + "?token=" + token), 412, "stale-token");
+  }
+
+  @Test
+  void anOperatorReleasesByForceAndThatIsRecorded() {
+    world.acquire("orders", one);
+    problem(two.with().delete(world.claim("orders", one)), 403, "invalid-secret");
+    problem(given().delete(world.claim("orders", one)), 403, "invalid-secret");
+    given()
+        .queryParam("message", "it hangs")
+        .delete(world.claim("orders", one) + "?force=true&author=anna")
+        .then()
+        .statusCode(200);
+    given().get(world.lock("orders")).then().body("held", equalTo(false));
+
+    given()
+        .get(Http.API + "/audit/acts?limit=1")
+        .then()
+        .statusCode(200)
+        .body("records[0].action", equalTo("lock.force-release"))
+        .body("records[0].subject", equalTo("namespaces/" + world.namespace + "/locks/orders"))
+        .body("records[0].author", equalTo("anna"))
+        .body("records[0].message", equalTo("it hangs"))
+        .body("records[0].from", startsWith("127."))
+        .body("records[0].facts.session", equalTo(one.id()));
+    problem(
+        one.with().delete(world.claim("orders", one) + "?author=anna"), 400, "invalid-parameter");
+    problem(
+        given().queryParam("author", "a\u0007").delete(world.claim("orders", one) + "?force=true"),
+        400,
+        "invalid-parameter");
+  }
+
+  @Test
+  void auditRecordsArePagedFromTheNewest() {
+    for (int i = 0; i < 3; i++) {
+      world.acquire("paged-" + i, one);
+      given().delete(world.claim("paged-" + i, one) + "?force=true").then().statusCode(200);
+    }
+    Response first = given().get(Http.API + "/audit/acts?limit=2");
+    first.then().body("records", hasSize(2));
+    assertTrue(first.<String>path("records[0].subject").endsWith("paged-2"));
+    given()
+        .get(Http.API + "/audit/acts?limit=2&cursor=" + first.path("next"))
+        .then()
+        .body("records.subject", hasItem("namespaces/" + world.namespace + "/locks/paged-0"));
+  }
+
+  @Test
+  void streamsWhatHappens() throws IOException {
+    try (Socket socket = Http.connect()) {
+      Http.write(
+          socket,
+          "GET "
+              + world.lock("orders")
+              + " HTTP/1.1\r\nHost: localhost\r\nAccept: text/event-stream\r\n\r\n");
+      Http.readUntil(socket, "\r\n\r\n");
+      long token = world.acquire("orders", one);
+      String granted = Http.readUntil(socket, "\"token\":" + token);
+      assertTrue(granted.contains("event: granted"), granted);
+      two.with().put(world.claim("orders", two) + "?stay=true").then().statusCode(202);
+      Http.readUntil(socket, "event: queued");
+      one.with().delete(world.claim("orders", one)).then().statusCode(200);
+      String handedOver = Http.readUntil(socket, "event: granted");
+      assertTrue(handedOver.contains("event: gone"), handedOver);
+      assertTrue(handedOver.contains("event: left"), handedOver);
+    }
+  }
+
+  @Test
+  void pollsForChanges() throws Exception {
+    world.acquire("orders", one);
+    String etag = given().get(world.lock("orders")).header("ETag");
+    CompletableFuture<HttpResponse<String>> poll =
+        Http.getLater(world.lock("orders"), "If-None-Match", etag, "Prefer", "wait=50");
+    one.with().delete(world.claim("orders", one)).then().statusCode(200);
+    assertEquals(200, poll.get().statusCode());
+    assertFalse(JsonPath.from(poll.get().body()).getBoolean("held"));
+  }
+
+  @Test
+  void aNamespaceThatIsCoordinatedInIsDeletedByForceOnly() {
+    world.acquire("orders", one);
+    problem(given().delete(world.base), 409, "namespace-not-empty");
+    one.with().delete(world.claim("orders", one)).then().statusCode(200);
+    given().delete(world.base).then().statusCode(200);
+    problem(one.with().put(world.claim("orders", one)), 404, "unknown-namespace");
+
+    given().put(world.base).then().statusCode(201);
+    given().get(world.lock("orders")).then().body("held", equalTo(false));
+    world.acquire("orders", one);
+    given().delete(world.base + "?force=true").then().statusCode(200);
+    given()
+        .get(Http.API + "/sessions/" + one.id())
+        .then()
+        .statusCode(200)
+        .body("nodes", equalTo(0));
+  }
+
+  @Test
+  void settingsAreKeptAndForgotten() {
+    given()
+        .contentType("application/json")
+        .body("{\"lockDelaySeconds\":15}")
+        .put(world.lock("orders"))
+        .then()
+        .statusCode(200)
+        .body("lockDelaySeconds", equalTo(15));
+    given().get(world.lock("orders")).then().body("lockDelaySeconds", equalTo(15));
+    world.acquire("orders", one);
+    problem(given().delete(world.lock("orders")), 409, "in-use");
+    one.with().delete(world.claim("orders", one)).then().statusCode(200);
+    given().delete(world.lock("orders")).then().statusCode(200);
+    given().get(world.lock("orders")).then().body("lockDelaySeconds", equalTo(0));
+    problem(
+        given()
+            .contentType("application/json")
+            .body("{\"lockDelaySeconds\":601}")
+            .put(world.lock("orders")),
+        400,
+        "limit-exceeded");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a%2Fb, 400, encoded-slash",
+    "a%07b, 400, invalid-character",
+    "a%20b, 400, invalid-name",
+    "'a,a', 400, invalid-name",
+    "'a,', 400, invalid-name",
+  })
+  void namesAreChecked(String name, int status, String code) {
+    problem(one.with().urlEncodingEnabled(false).put(world.claim(name, one)), status, code);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{\"mode\":\"both\"}",
+        "{\"modes\":{\"other\":\"read\"}}",
+        "{\"note\":\"a\\u0007\"}"
+      })
+  void bodiesAreChecked(String body) {
+    problem(one.with(body).put(world.claim("orders", one)), 400, "invalid-field");
+  }
+
+  @Test
+  void requestsAreChecked() {
+    problem(
+        one.with().header("Prefer", "wait=61").put(world.claim("orders", one)),
+        400,
+        "wait-too-long");
+    problem(given().put(world.claim("orders", one)), 403, "invalid-secret");
+    problem(
+        one.with().put(world.lock("orders") + "/claims/fffffffffffffff"), 404, "unknown-session");
+    problem(one.with().put(world.lock("orders") + "/claims/nobody"), 404, "unknown-session");
+    problem(one.with().put(world.claim("orders", one) + "?wait=1"), 400, "unknown-parameter");
+    Client ended = Client.open();
+    ended.end();
+    problem(ended.with().put(world.claim("orders", ended)), 404, "unknown-session");
+    StringBuilder many = new StringBuilder("l0");
+    for (int i = 1; i <= 16; i++) {
+      many.append(",l").append(i);
+    }
+    problem(one.with().put(world.claim(many.toString(), one)), 400, "limit-exceeded");
+  }
+
+  /** Sends a request that waits until it is answered, or its connection is closed. */
+  private Socket waitFor(String lock, Client client) throws IOException {
+    Socket socket = Http.connect();
+    Http.write(
+        socket,
+        "PUT "
+            + world.claim(lock, client)
+            + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: 0\r\nPrefer: wait=50\r\n"
+            + SessionSecrets.HEADER
+            + ": "
+            + client.secret()
+            + "\r\n\r\n");
+    awaitWaiters(lock, 1);
+    return socket;
+  }
+
+  private void awaitWaiters(String lock, int waiters) {
+    Http.await(
+        waiters + " waiters",
+        () -> given().get(world.lock(lock)).jsonPath().getInt("waitersTotal") == waiters);
+  }
+
+  private CompletableFuture<HttpResponse<String>> claimLater(
+      String lock, Client client, int seconds, String query) {
+    return Http.putLater(
+        world.claim(lock, client) + query,
+        "Prefer",
+        "wait=" + seconds,
+        SessionSecrets.HEADER,
+        client.secret());
+  }
+}

@@ -1,0 +1,164 @@
+package dev.muster.protocol.zookeeper;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.jute.InputArchive;
+import org.apache.jute.Record;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.proto.ConnectRequest;
+import org.apache.zookeeper.proto.ConnectResponse;
+import org.apache.zookeeper.proto.ReplyHeader;
+import org.apache.zookeeper.proto.RequestHeader;
+import org.jspecify.annotations.Nullable;
+
+/** A session as its client has it; it may outlive the connection. */
+final class ClientSession implements Closeable {
+  private static final int EVENT_XID = -1;
+  private static final int TIMEOUT_MILLIS = 30_000;
+
+  private final InetSocketAddress address;
+  private final String root;
+  private @Nullable WireClient connection;
+  private long id;
+  private byte[] password = new byte[16];
+  private long lastSeen;
+  private int lastXid;
+
+  /** An answer or an event. */
+  static final class Frame {
+    private final ReplyHeader header = new ReplyHeader();
+    private final byte[] payload;
+
+    Frame(byte[] payload) throws IOException {
+      this.payload = payload;
+      header.deserialize(WireClient.archive(payload), "");
+    }
+
+    ReplyHeader header() {
+      return header;
+    }
+
+    int length() {
+      return payload.length;
+    }
+
+    boolean isEvent() {
+      return header.getXid() == EVENT_XID;
+    }
+
+    /** What follows the header. */
+    InputArchive rest() throws IOException {
+      InputArchive archive = WireClient.archive(payload);
+      new ReplyHeader().deserialize(archive, "");
+      return archive;
+    }
+  }
+
+  ClientSession(InetSocketAddress address, String root) {
+    this.address = address;
+    this.root = root;
+  }
+
+  long id() {
+    return id;
+  }
+
+  boolean connected() {
+    return connection != null;
+  }
+
+  /** Begins the session, or takes it up again. An answer with the id 0 says that it is no more. */
+  ConnectResponse connect() throws IOException {
+    return connect(TIMEOUT_MILLIS);
+  }
+
+  ConnectResponse connect(int timeoutMillis) throws IOException {
+    WireClient client = new WireClient(address);
+    connection = client;
+    client.send(
+        WireClient.frame(new ConnectRequest(0, lastSeen, timeoutMillis, id, password, false)));
+    byte[] payload = client.receive();
+    if (payload == null) throw new IOException("The server closed the connection at once");
+    ConnectResponse response = new ConnectResponse();
+    response.deserialize(WireClient.archive(payload), "");
+    id = response.getSessionId();
+    password = response.getPasswd();
+    return response;
+  }
+
+  /**
+   * Sends all, then reads until all are answered.
+   *
+   * @return what came, in its order; fewer answers than requests if the server closed the
+   *     connection
+   */
+  List<Frame> exchange(List<RawRequest> requests) throws IOException {
+    WireClient client = connection;
+    if (client == null) throw new IllegalStateException("not connected");
+    RawRequest.Situation situation = new RawRequest.Situation(root, lastSeen);
+    List<Integer> xids = requests.stream().map(this::xid).toList();
+    for (int i = 0; i < requests.size(); i++) {
+      RawRequest request = requests.get(i);
+      RequestHeader header = new RequestHeader(xids.get(i), request.opcode());
+      Record body = request.body().in(situation);
+      if (!client.send(body == null ? WireClient.frame(header) : WireClient.frame(header, body)))
+        break;
+    }
+    List<Frame> frames = new ArrayList<>();
+    for (int answers = 0; answers < requests.size(); ) {
+      byte[] payload = client.receive();
+      if (payload == null) {
+        close();
+        return frames;
+      }
+      Frame frame = new Frame(payload);
+      frames.add(frame);
+      if (frame.isEvent()) continue;
+      int expected = xids.get(answers++);
+      if (frame.header().getXid() != expected)
+        throw new IOException(
+            "The answer to %d came instead of that to %d"
+                .formatted(frame.header().getXid(), expected));
+      // What is refused, and what is said of the connection alone, shows nothing of the nodes.
+      if (frame.header().getErr() == 0 && expected > 0)
+        lastSeen = Math.max(lastSeen, frame.header().getZxid());
+    }
+    return frames;
+  }
+
+  /**
+   * Goes on with a new connection before the server has noticed the end of the old one.
+   *
+   * @return whether the server closed the old one
+   */
+  boolean changeConnection() throws IOException {
+    try (WireClient old = connection) {
+      connect();
+      return old != null && old.receive() == null;
+    }
+  }
+
+  /** The connection breaks; returns when the server has noticed. */
+  void hangUp() throws IOException {
+    if (connection != null) connection.hangUp();
+    connection = null;
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (connection != null) connection.close();
+    connection = null;
+  }
+
+  private int xid(RawRequest request) {
+    return switch (request.opcode()) {
+      case OpCode.ping -> -2;
+      case OpCode.auth -> -4;
+      case OpCode.setWatches, OpCode.setWatches2 -> -8;
+      default -> ++lastXid;
+    };
+  }
+}

@@ -1,0 +1,287 @@
+package dev.muster.protocol.zookeeper;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.Watcher.Event.EventType;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.proto.ConnectRequest;
+import org.apache.zookeeper.proto.RequestHeader;
+import org.apache.zookeeper.server.EphemeralType;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Whatever a client does, it cannot tell the door from ZooKeeper. Some seeds by default; many with
+ * {@code ./mvnw test -Dtest=DifferentialTest -Dmuster.differential.seeds=10000}, from another one
+ * on with {@code -Dmuster.differential.from=4711}; and {@code
+ * -Dmuster.differential.address=host:port} judges a server that runs already.
+ */
+class DifferentialTest {
+  private static final int STEPS = 60;
+
+  private static final Set<Generator.Group> GROUPS = EnumSet.allOf(Generator.Group.class);
+
+  private static Contestant zookeeper;
+  private static Contestant judged;
+
+  /** Who is held against ZooKeeper. */
+  private static Contestant judged() throws Exception {
+    String running = System.getProperty("muster.differential.address");
+    return running == null ? new LocalServer() : Contestant.at(running);
+  }
+
+  @BeforeAll
+  static void start(@TempDir Path folder) throws Exception {
+    zookeeper = RealZooKeeper.start(folder);
+    judged = judged();
+  }
+
+  @AfterAll
+  static void stop() {
+    if (judged != null) judged.close();
+    if (zookeeper != null) zookeeper.close();
+  }
+
+  static LongStream seeds() {
+    long from = Long.getLong("muster.differential.from", 1);
+    long count = Long.getLong("muster.differential.seeds", 15);
+    return LongStream.concat(
+        LongStream.range(from, from + count), LongStream.of(System.nanoTime()));
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void answersAsZooKeeperDoes(long seed) {
+    new Comparison(zookeeper, judged)
+        .of(new Generator(seed, GROUPS).steps(STEPS))
+        .ifPresent(difference -> fail("seed " + seed + "\n" + difference));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/config", "/services", "/history"})
+  void matchesUnderPathsThatMusterAlsoUses(String parent) throws IOException {
+    for (Contestant server : List.of(zookeeper, judged)) {
+      try (ClientSession session = new ClientSession(server.address(), parent)) {
+        session.connect();
+        for (String path : List.of("/", RawRequest.QUOTA + "/")) {
+          RawRequest create = RawRequest.create(path, null, AccessLists.OPEN, 0, false);
+          int error = session.exchange(List.of(create)).get(0).header().getErr();
+          assertTrue(error == KeeperCode.OK || error == KeeperCode.NODE_EXISTS, "error " + error);
+        }
+        session.exchange(List.of(RawRequest.closeSession()));
+      }
+    }
+    Comparison comparison = new Comparison(zookeeper, judged, parent);
+    for (long seed = 1; seed <= Long.getLong("muster.differential.seeds", 8); seed++) {
+      assertEquals(Optional.empty(), comparison.of(new Generator(seed, GROUPS).steps(STEPS)));
+    }
+  }
+
+  @Test
+  void greetsAsZooKeeperDoes() throws IOException {
+    assertEquals(Greetings.heardFrom(zookeeper), Greetings.heardFrom(judged));
+  }
+
+  private interface Scenario {
+    Object run(ZooKeeper client) throws Exception;
+  }
+
+  /** Runs the scenario with ZooKeeper's own client against each server. */
+  private static void assertBoth(Object expected, Scenario scenario) throws Exception {
+    for (Contestant server : List.of(zookeeper, judged)) {
+      String address =
+          server.address().getAddress().getHostAddress() + ":" + server.address().getPort();
+      ZooKeeper client = new ZooKeeper(address, 30_000, event -> {});
+      try {
+        assertEquals(expected, scenario.run(client), server.getClass().getSimpleName());
+      } finally {
+        client.close();
+      }
+    }
+  }
+
+  private static String createParent(ZooKeeper client) throws Exception {
+    return client.create("/", null, AccessLists.OPEN, CreateMode.PERSISTENT_SEQUENTIAL);
+  }
+
+  private static Op create(String path, List<ACL> acl) {
+    return Op.create(path, null, acl, CreateMode.PERSISTENT);
+  }
+
+  @Test
+  void acceptsAnAuthAclWithANullId() throws Exception {
+    assertBoth(
+        "digest",
+        client -> {
+          client.addAuthInfo("digest", "ann:secret".getBytes(StandardCharsets.UTF_8));
+          String path = createParent(client);
+          client.setACL(path, new ArrayList<>(AccessLists.NULL_ID_CREATOR), -1);
+          return client.getACL(path, null).get(0).getId().getScheme();
+        });
+  }
+
+  @Test
+  void acceptsTheLongestTtl() throws Exception {
+    assertBoth(
+        List.of("ttl"),
+        client -> {
+          String parent = createParent(client);
+          client.create(
+              parent + "/ttl",
+              null,
+              AccessLists.OPEN,
+              CreateMode.PERSISTENT_WITH_TTL,
+              null,
+              EphemeralType.TTL.maxValue());
+          return client.getChildren(parent, false);
+        });
+  }
+
+  @Test
+  void acceptsAMultiThatFillsTheRequest() throws Exception {
+    assertBoth(
+        17_000,
+        client -> {
+          client.create("/m", null, AccessLists.OPEN, CreateMode.PERSISTENT);
+          List<String> paths = IntStream.range(0, 17_000).mapToObj(i -> "/m/" + i).toList();
+          client.multi(paths.stream().map(path -> create(path, AccessLists.OPEN)).toList());
+          int created = client.getAllChildrenNumber("/m");
+          client.multi(paths.stream().map(path -> Op.delete(path, -1)).toList());
+          client.delete("/m", -1);
+          return created;
+        });
+  }
+
+  @Test
+  void multiChecksTheAclOfARecreatedNode() throws Exception {
+    assertBoth(
+        Code.NOAUTH,
+        client -> {
+          String path = createParent(client);
+          Op write = Op.setData(path, null, -1);
+          List<Op> multi =
+              List.of(write, Op.delete(path, -1), create(path, Ids.READ_ACL_UNSAFE), write);
+          return assertThrows(KeeperException.class, () -> client.multi(multi)).code();
+        });
+  }
+
+  @Test
+  void standaloneConfigIsEmptyAndReadOnly() throws Exception {
+    assertBoth(
+        List.of(0, Ids.READ_ACL_UNSAFE),
+        client ->
+            List.of(
+                client.getConfig(false, null).length, client.getACL("/zookeeper/config", null)));
+  }
+
+  @Test
+  void disconnectsAfterAnUnknownOpcode() throws IOException {
+    for (Contestant server : List.of(zookeeper, judged)) {
+      try (WireClient client = new WireClient(server.address())) {
+        client.send(WireClient.frame(new ConnectRequest(0, 0, 40_000, 0, new byte[16], false)));
+        assertNotNull(client.receive());
+        client.send(WireClient.frame(new RequestHeader(1, 77)));
+        assertEquals(
+            KeeperCode.UNIMPLEMENTED, new ClientSession.Frame(client.receive()).header().getErr());
+        // Sooner than the session timeout, which would also close the connection.
+        assertNull(assertTimeoutPreemptively(Duration.ofSeconds(20), client::receive));
+      }
+    }
+  }
+
+  @Test
+  void statListsClientsWithoutSessions() throws IOException {
+    for (Contestant server : List.of(zookeeper, judged)) {
+      try (ClientSession session = new ClientSession(server.address(), "/")) {
+        session.connect();
+        Set<String> formats =
+            WireClient.fourLetters(server.address(), "stat")
+                .lines()
+                .filter(line -> line.startsWith(" /"))
+                .map(line -> line.replaceAll("\\d+", "N"))
+                .collect(Collectors.toSet());
+        assertEquals(Set.of(" /N.N.N.N:N[N](queued=N,recved=N,sent=N)"), formats);
+      }
+    }
+  }
+
+  /** A ZooKeeper that refuses nodes with a time to live is another one. */
+  @Test
+  void aDifferentServerIsNoticed(@TempDir Path folder) throws IOException {
+    try (Contestant other = RealZooKeeper.start(folder, "extendedTypesEnabled=false")) {
+      Comparison comparison = new Comparison(zookeeper, other);
+      Comparison.Difference difference =
+          LongStream.range(1, 10)
+              .mapToObj(seed -> comparison.of(new Generator(seed, GROUPS).steps(STEPS)))
+              .flatMap(Optional::stream)
+              .findFirst()
+              .orElseThrow();
+      assertEquals(1, difference.steps().size(), difference::toString);
+      assertTrue(difference.actual().contains("UNIMPLEMENTED"), difference::toString);
+    }
+  }
+
+  /** Seeds that never meet an error would prove nothing about it. */
+  @Test
+  void seedsMeetWhatTheyAreFor() {
+    Set<String> unmet =
+        Stream.of(
+                Code.NONODE,
+                Code.NODEEXISTS,
+                Code.NOTEMPTY,
+                Code.BADVERSION,
+                Code.NOCHILDRENFOREPHEMERALS,
+                Code.BADARGUMENTS,
+                Code.NOAUTH,
+                Code.INVALIDACL,
+                Code.AUTHFAILED,
+                Code.QUOTAEXCEEDED,
+                Code.NOWATCHER,
+                Code.MARSHALLINGERROR,
+                Code.RUNTIMEINCONSISTENCY,
+                Code.UNIMPLEMENTED,
+                EventType.NodeCreated,
+                EventType.NodeDeleted,
+                EventType.NodeDataChanged,
+                EventType.NodeChildrenChanged)
+            .map(Object::toString)
+            .collect(Collectors.toCollection(TreeSet::new));
+    for (long seed = 1; seed < 100 && !unmet.isEmpty(); seed++) {
+      List<Step> steps = new Generator(seed, GROUPS).steps(STEPS);
+      String heard = String.join("\n", Run.of(steps, zookeeper, "/met-" + seed + "/top"));
+      unmet.removeIf(heard::contains);
+    }
+    assertEquals(Set.of(), unmet);
+  }
+}

@@ -1,0 +1,92 @@
+package dev.muster.protocol.zookeeper;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.ledger.ClusterStatus;
+import dev.muster.ledger.ClusterStatus.Member;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tools look for these lines in the answers to words of four letters. */
+class FourLetterWordsTest {
+  private LocalServer door;
+  private ZooKeeper client;
+  private String session;
+
+  @BeforeEach
+  void start() throws Exception {
+    door = new LocalServer();
+    client = door.connect();
+    client.create("/here", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+    client.exists("/watched", true);
+    session = "0x" + Long.toHexString(client.getSessionId());
+  }
+
+  @AfterEach
+  void stop() {
+    door.close();
+  }
+
+  private String say(String word) throws IOException {
+    return WireClient.fourLetters(door.address(), word);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ruok, imok",
+    "isro, rw",
+    "srvr, Zookeeper version: 3.9",
+    "srvr, '\nMode: standalone\n'",
+    "stat, '\nClients:\n /127.0.0.1:'",
+    "stat, '\nNode count: 5'",
+    "mntr, 'zk_num_alive_connections\t2\n'",
+    "mntr, 'zk_ephemerals_count\t1\n'",
+    "conf, '\ntickTime=2000\n'",
+    "conf, '\nmaxSessionTimeout=40000\n'",
+    "cons, '(queued=0,recved=2,sent=2,sid=SESSION,to=30000)'",
+    "dump, 'Sessions with Ephemerals (1):\nSESSION:\n\t/here\n'",
+    "envi, '\njava.version='",
+    "wchs, '1 connections watching 1 paths\nTotal watches:1\n'",
+    "wchc, 'SESSION\n\t/watched\n'",
+    "wchp, '/watched\n\tSESSION\n'"
+  })
+  void theyAreAnswered(String word, String part) throws Exception {
+    String answer = say(word);
+    assertTrue(answer.contains(part.replace("SESSION", session)), answer);
+  }
+
+  @Test
+  void whatIsNotAllowedIsRefused() throws Exception {
+    try (LocalServer strict = new LocalServer(new TestSettings().words("ruok").build(), true)) {
+      assertEquals("imok", WireClient.fourLetters(strict.address(), "ruok"));
+      assertEquals(
+          "dump is not executed because it is not in the whitelist.\n",
+          WireClient.fourLetters(strict.address(), "dump"));
+    }
+  }
+
+  @Test
+  void onlyTheLeaderReportsFollowers() {
+    assertEquals(Map.of("quorum_size", 3), FourLetterWords.ensembleMetrics(status("b")));
+    Map<String, Object> leader = FourLetterWords.ensembleMetrics(status("a"));
+    assertEquals(1L, leader.get("followers"));
+    assertEquals(1L, leader.get("synced_followers"));
+    assertEquals(0, leader.get("pending_syncs"));
+  }
+
+  private static ClusterStatus status(String node) {
+    List<Member> members =
+        List.of(new Member("a", true, 0L), new Member("b", true, 0L), new Member("c", false, null));
+    return new ClusterStatus(node, "a", 1, 0, 0, 0, 0, true, members);
+  }
+}

@@ -1,0 +1,265 @@
+package dev.muster.protocol.zookeeper;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.apache.jute.BinaryOutputArchive;
+import org.apache.jute.Record;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.proto.ConnectRequest;
+import org.apache.zookeeper.proto.CreateRequest;
+import org.apache.zookeeper.proto.GetChildrenRequest;
+import org.apache.zookeeper.proto.GetDataRequest;
+import org.apache.zookeeper.proto.MultiHeader;
+import org.apache.zookeeper.proto.RequestHeader;
+import org.apache.zookeeper.proto.SetDataRequest;
+import org.apache.zookeeper.proto.SetWatches2;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Whatever somebody sends, or does not read, another client is answered as before. */
+class HostileClientsTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final int ROUNDS = Integer.getInteger("muster.hostile.rounds", 600);
+  private static final int HALF_OPEN_MAX = 1_000;
+  private static final byte[] LARGE = new byte[1 << 19];
+
+  private LocalServer door;
+  private ZooKeeper other;
+
+  @BeforeEach
+  void open() throws Exception {
+    // A silent session lives for two seconds.
+    door = new LocalServer(new TestSettings().tickMillis(200).build(), true);
+    other = door.connect();
+    other.create("/large", LARGE, ZooDefs.Ids.READ_ACL_UNSAFE, CreateMode.PERSISTENT);
+  }
+
+  @AfterEach
+  void close() {
+    door.close();
+  }
+
+  @Test
+  void noFrameDoesHarm() throws Exception {
+    long seed = Long.getLong("muster.seed", System.nanoTime());
+    long session = other.getSessionId();
+    try {
+      Random random = new Random(seed);
+      Deque<Socket> halfOpen = new ArrayDeque<>();
+      for (int round = 0; round < ROUNDS; round++) {
+        ByteArrayOutputStream sent = new ByteArrayOutputStream();
+        if (random.nextInt(4) > 0) {
+          sent.write(greeting());
+        }
+        for (int i = random.nextInt(8); i >= 0; i--) {
+          sent.write(spoilt(random));
+        }
+        Socket socket = connect();
+        sent.writeTo(socket.getOutputStream());
+        if (random.nextInt(10) == 0) {
+          halfOpen.add(socket);
+          if (halfOpen.size() > HALF_OPEN_MAX) {
+            halfOpen.remove().close();
+          }
+        } else {
+          socket.close();
+        }
+        if (round % 50 == 0) {
+          assertServed(session);
+        }
+      }
+      assertServed(session);
+      for (Socket socket : halfOpen) {
+        socket.close();
+      }
+      awaitFigure("num_alive_connections", 2); // the other client's, and the one that asks
+      awaitFigure("watch_count", 0);
+    } catch (Exception | AssertionError failed) {
+      throw new AssertionError("-Dmuster.seed=" + seed, failed);
+    }
+  }
+
+  /** A greeting has its time as a whole: a byte now and then does not prolong it. */
+  @Test
+  void whoTricklesIsDisconnected() throws Exception {
+    byte[] greeting = greeting();
+    try (Socket socket = connect()) {
+      socket.setSoTimeout(500);
+      for (int i = 0; i < greeting.length - 1; i++) {
+        socket.getOutputStream().write(greeting[i]);
+        try {
+          assertEquals(-1, socket.getInputStream().read());
+          return;
+        } catch (SocketTimeoutException stillOpen) {
+          // and the next byte
+        }
+      }
+    } catch (SocketException reset) {
+      return;
+    }
+    fail("it was heard for longer than a greeting may take");
+  }
+
+  /** Bytes that make no sense, or sensible ones of which some were changed. */
+  private static byte[] spoilt(Random random) throws IOException {
+    if (random.nextInt(4) == 0) {
+      byte[] noise = new byte[random.nextInt(200)];
+      random.nextBytes(noise);
+      return noise;
+    }
+    List<byte[]> sensible = requests();
+    byte[] frame = sensible.get(random.nextInt(sensible.size()));
+    ByteBuffer bytes = ByteBuffer.wrap(frame);
+    for (int i = random.nextInt(3); i >= 0; i--) {
+      int lie =
+          switch (random.nextInt(5)) {
+            case 0 -> Integer.MAX_VALUE;
+            case 1 -> Integer.MIN_VALUE;
+            case 2 -> -1;
+            case 3 -> 1 << 20;
+            default -> random.nextInt(120);
+          };
+      // The length of the frame is right, mostly: else nothing behind it is looked at.
+      int from = random.nextInt(10) == 0 ? 0 : Integer.BYTES;
+      bytes.putInt(from + random.nextInt(frame.length - Integer.BYTES - from + 1), lie);
+    }
+    return frame;
+  }
+
+  private static List<byte[]> requests() throws IOException {
+    List<String> paths = List.of("/a", "/b");
+    List<String> absent = Arrays.asList("/a", null);
+    return List.of(
+        greeting(),
+        frame(
+            new RequestHeader(1, OpCode.CREATE),
+            new CreateRequest("/a", new byte[9], ZooDefs.Ids.OPEN_ACL_UNSAFE, 0)),
+        frame(new RequestHeader(2, OpCode.GET_DATA), new GetDataRequest("/a", true)),
+        frame(new RequestHeader(3, OpCode.GET_CHILDREN), new GetChildrenRequest("/", true)),
+        frame(
+            new RequestHeader(4, OpCode.SET_WATCHES_2),
+            new SetWatches2(0, paths, paths, paths, absent, paths)),
+        frame(
+            new RequestHeader(5, OpCode.MULTI),
+            new MultiHeader(OpCode.SET_DATA, false, -1),
+            new SetDataRequest("/a", new byte[9], -1),
+            new MultiHeader(-1, true, -1)));
+  }
+
+  @Test
+  void whoDoesNotReadIsDisconnected() throws Exception {
+    long session = other.getSessionId();
+    byte[] read = frame(new RequestHeader(1, OpCode.GET_DATA), new GetDataRequest("/large", false));
+    byte[] write =
+        frame(
+            new RequestHeader(1, OpCode.CREATE),
+            new CreateRequest("/a", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, 3));
+    ByteArrayOutputStream many = new ByteArrayOutputStream();
+    many.write(greeting());
+    for (int i = 0; i < 4_000; i++) {
+      many.write(i % 500 == 0 ? write : read);
+    }
+    try (Socket socket = connect()) {
+      many.writeTo(socket.getOutputStream());
+      assertServed(session);
+      awaitFigure("num_alive_connections", 2);
+    }
+    assertServed(session);
+  }
+
+  @Test
+  void answersThatHaveToWaitForRoomArrive() throws Exception {
+    CountDownLatch answered = new CountDownLatch(200);
+    other.delete("/none", -1, (code, path, context) -> {}, null); // the rest waits behind it
+    for (long i = answered.getCount(); i > 0; i--) {
+      other.getData(
+          "/large",
+          false,
+          (code, path, context, data, stat) -> {
+            if (data != null && data.length == LARGE.length) {
+              answered.countDown();
+            }
+          },
+          null);
+    }
+    assertTrue(answered.await(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+  }
+
+  @Test
+  void oneRequestIsNotAnsweredWithAllMemory() {
+    List<Op> reads = Collections.nCopies(20_000, Op.getData("/large"));
+    assertThrows(KeeperException.BadArgumentsException.class, () -> other.multi(reads));
+  }
+
+  private void assertServed(long session) throws Exception {
+    assertTimeoutPreemptively(
+        PATIENCE, () -> assertArrayEquals(LARGE, other.getData("/large", false, null)));
+    assertEquals(session, other.getSessionId());
+  }
+
+  private void awaitFigure(String name, int value) {
+    String line = "zk_" + name + "\t" + value + "\n";
+    assertTimeoutPreemptively(
+        PATIENCE,
+        () -> {
+          while (!word("mntr").contains(line)) {
+            Thread.sleep(20);
+          }
+        },
+        line);
+  }
+
+  private String word(String word) throws IOException {
+    try (Socket socket = connect()) {
+      socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+    }
+  }
+
+  private Socket connect() throws IOException {
+    return new Socket(InetAddress.getLoopbackAddress(), door.port());
+  }
+
+  private static byte[] greeting() throws IOException {
+    return frame(new ConnectRequest(0, 0, 0, 0, new byte[16], false));
+  }
+
+  private static byte[] frame(Record... records) throws IOException {
+    ByteArrayOutputStream frame = new ByteArrayOutputStream();
+    for (Record each : records) {
+      each.serialize(BinaryOutputArchive.getArchive(frame), "");
+    }
+    ByteArrayOutputStream whole = new ByteArrayOutputStream();
+    new DataOutputStream(whole).writeInt(frame.size());
+    frame.writeTo(whole);
+    return whole.toByteArray();
+  }
+}

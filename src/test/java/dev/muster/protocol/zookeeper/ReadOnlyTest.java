@@ -1,0 +1,120 @@
+package dev.muster.protocol.zookeeper;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.WatchedEvent;
+import org.apache.zookeeper.Watcher.Event.EventType;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.proto.ConnectRequest;
+import org.junit.jupiter.api.Test;
+
+/** A node without a majority, and clients that are content with that or are not. */
+class ReadOnlyTest {
+  private static final long PATIENCE_SECONDS = 30;
+  private static final int TIMEOUT_MILLIS = 10_000;
+
+  private final BlockingQueue<WatchedEvent> events = new LinkedBlockingQueue<>();
+
+  private static LocalServer door(boolean readOnlyMode) throws Exception {
+    return new LocalServer(new TestSettings().readOnlyMode(readOnlyMode).build(), true);
+  }
+
+  private static void await(BlockingQueue<WatchedEvent> events, EventType type, KeeperState state)
+      throws InterruptedException {
+    WatchedEvent event;
+    do {
+      event = events.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      assertTrue(event != null, () -> "no " + type + ", " + state);
+    } while (event.getType() != type || event.getState() != state);
+  }
+
+  /** Whether a client is given a connection that begins so. */
+  private static boolean isServed(LocalServer door, long session, boolean canBeReadOnly)
+      throws Exception {
+    try (WireClient client = new WireClient(door.address())) {
+      client.send(
+          WireClient.frame(
+              new ConnectRequest(0, 0, TIMEOUT_MILLIS, session, new byte[16], canBeReadOnly)));
+      return client.receive() != null;
+    }
+  }
+
+  @Test
+  void whoeverIsContentWithReadingReadsWithoutAMajority() throws Exception {
+    try (LocalServer door = door(true)) {
+      BlockingQueue<WatchedEvent> heard = new LinkedBlockingQueue<>();
+      ZooKeeper writer = door.connect(heard::add);
+      long session = writer.getSessionId();
+      writer.create("/a", new byte[1], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+
+      door.ledger.stall();
+      await(heard, EventType.None, KeeperState.Disconnected);
+      ZooKeeper reader = door.connectReader(events::add);
+      await(events, EventType.None, KeeperState.ConnectedReadOnly);
+      assertArrayEquals(new byte[1], reader.getData("/a", true, null));
+      assertNull(reader.exists("/b", true));
+      assertEquals(
+          List.of("a", "zookeeper"), reader.getChildren("/", false).stream().sorted().toList());
+      assertEquals(List.of(), reader.getEphemerals());
+      assertRefusesWrites(reader);
+      assertEquals("ro", WireClient.fourLetters(door.address(), "isro"));
+      String served = WireClient.fourLetters(door.address(), "srvr");
+      assertTrue(served.contains("\nREAD-ONLY mode; ") && served.contains("\nMode: read-only\n"));
+      assertTrue(
+          WireClient.fourLetters(door.address(), "mntr").contains("zk_server_state\tread-only\n"));
+      assertEquals(false, isServed(door, 0, false));
+      assertEquals(false, isServed(door, session, true));
+      ZooKeeper brief = door.connectReader(event -> {});
+      brief.exists("/", false);
+      brief.close();
+      assertEquals(0, door.ledger.hanging(), "nothing is asked of a majority");
+
+      door.ledger.resume();
+      await(heard, EventType.None, KeeperState.SyncConnected);
+      assertEquals(session, writer.getSessionId());
+      await(events, EventType.None, KeeperState.SyncConnected);
+      reader.setData("/a", new byte[2], 0);
+      await(events, EventType.NodeDataChanged, KeeperState.SyncConnected);
+      reader.create("/b", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+      await(events, EventType.NodeCreated, KeeperState.SyncConnected);
+      assertEquals("rw", WireClient.fourLetters(door.address(), "isro"));
+    }
+  }
+
+  private static void assertRefusesWrites(ZooKeeper reader) {
+    assertThrows(
+        KeeperException.NotReadOnlyException.class,
+        () -> reader.create("/b", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
+    assertThrows(KeeperException.NotReadOnlyException.class, () -> reader.setData("/a", null, -1));
+    assertThrows(
+        KeeperException.NotReadOnlyException.class,
+        () -> reader.multi(List.of(Op.delete("/a", -1))));
+    assertThrows(KeeperException.NotReadOnlyException.class, () -> reader.sync("/"));
+  }
+
+  /** As long as its operators do not want it to. */
+  @Test
+  void aNodeWithoutAMajorityServesNobody() throws Exception {
+    try (LocalServer door = door(false)) {
+      BlockingQueue<WatchedEvent> heard = new LinkedBlockingQueue<>();
+      door.connect(heard::add);
+      door.ledger.stall();
+      await(heard, EventType.None, KeeperState.Disconnected);
+      assertEquals(false, isServed(door, 0, true));
+      door.ledger.resume();
+    }
+  }
+}

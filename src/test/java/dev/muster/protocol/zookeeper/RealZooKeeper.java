@@ -1,0 +1,154 @@
+package dev.muster.protocol.zookeeper;
+
+import dev.muster.cluster.Ports;
+import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.zookeeper.server.quorum.QuorumPeerMain;
+
+/** ZooKeeper itself, a process of its own: what its clients expect of us. */
+public final class RealZooKeeper implements Contestant {
+  private static final Duration START_PATIENCE = Duration.ofSeconds(60);
+
+  private static final String LOGGING =
+      """
+      logger.level=WARN
+      logger.handlers=CONSOLE
+      handler.CONSOLE=org.jboss.logmanager.handlers.ConsoleHandler
+      handler.CONSOLE.formatter=PATTERN
+      formatter.PATTERN=org.jboss.logmanager.formatters.PatternFormatter
+      formatter.PATTERN.properties=pattern
+      formatter.PATTERN.pattern=%d %p %c %s%e%n
+      """;
+
+  private final InetSocketAddress address;
+  private final Process process;
+
+  private RealZooKeeper(InetSocketAddress address, Process process) {
+    this.address = address;
+    this.process = process;
+  }
+
+  /**
+   * Starts one that keeps its data in this folder; after a restart there it knows it still.
+   *
+   * @param settings lines of its configuration, such as {@code tickTime=500}; a later one wins
+   */
+  static RealZooKeeper start(Path folder, String... settings) throws IOException {
+    InetSocketAddress address =
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free());
+    List<String> lines =
+        new ArrayList<>(
+            List.of(
+                "dataDir=" + folder.resolve("data"),
+                "clientPortAddress=" + address.getAddress().getHostAddress(),
+                "clientPort=" + address.getPort(),
+                "maxClientCnxns=0",
+                "tickTime=2000",
+                "admin.enableServer=false",
+                "4lw.commands.whitelist=*",
+                "extendedTypesEnabled=true",
+                "enforceQuota=true",
+                // Nobody pulls its plug, and a test does thousands of writes one by one.
+                "forceSync=no"));
+    lines.addAll(List.of(settings));
+    Process process =
+        launch(
+            folder,
+            lines,
+            "-Xmx256m",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            // Containers that are empty stay, so that no comparison depends on the hour.
+            "-Dznode.container.checkIntervalMs=" + Integer.MAX_VALUE);
+    RealZooKeeper server = new RealZooKeeper(address, process);
+    server.awaitReady(folder);
+    return server;
+  }
+
+  /**
+   * Starts a server, of an ensemble or alone, and returns at once. It goes with this JVM.
+   *
+   * @param folder where its configuration and its log are written
+   * @param lines its configuration
+   */
+  public static Process launch(Path folder, List<String> lines, String... jvmOptions)
+      throws IOException {
+    Path configuration = Files.write(folder.resolve("zoo.cfg"), lines);
+    Path logging = Files.writeString(folder.resolve("logging.properties"), LOGGING);
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of(jvmOptions));
+    command.add("-Djava.util.logging.manager=org.jboss.logmanager.LogManager");
+    command.add("-Dlogging.configuration=" + logging.toUri());
+    command.add("-cp");
+    command.add(classPath());
+    command.add(QuorumPeerMain.class.getName());
+    command.add(configuration.toString());
+    Process process =
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(folder.resolve("zookeeper.log").toFile())
+            .start();
+    // Tests that are broken off leave nothing behind.
+    Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
+    return process;
+  }
+
+  @Override
+  public InetSocketAddress address() {
+    return address;
+  }
+
+  @Override
+  public void close() {
+    process.destroy();
+    try {
+      if (!process.waitFor(10, TimeUnit.SECONDS)) process.destroyForcibly().waitFor();
+    } catch (InterruptedException e) {
+      process.destroyForcibly();
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void awaitReady(Path folder) throws IOException {
+    long end = System.nanoTime() + START_PATIENCE.toNanos();
+    while (!answers()) {
+      if (!process.isAlive() || System.nanoTime() > end) {
+        close();
+        throw new IllegalStateException(
+            "ZooKeeper did not start: " + Files.readString(folder.resolve("zookeeper.log")));
+      }
+      try {
+        Thread.sleep(20);
+      } catch (InterruptedException e) {
+        close();
+        throw new IllegalStateException(e);
+      }
+    }
+  }
+
+  private boolean answers() {
+    try {
+      return WireClient.fourLetters(address, "isro").equals("rw");
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Ours without Quarkus, which would keep the log to itself until it starts. */
+  private static String classPath() {
+    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        .filter(entry -> !Path.of(entry).getFileName().toString().startsWith("quarkus"))
+        .collect(Collectors.joining(File.pathSeparator));
+  }
+}

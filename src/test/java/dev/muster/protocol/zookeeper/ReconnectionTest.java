@@ -1,0 +1,67 @@
+package dev.muster.protocol.zookeeper;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Test;
+
+/** Clients come back to their sessions. */
+class ReconnectionTest {
+  private static final int CLIENTS = 1_000;
+
+  /** As after a node's restart: nobody is lost, all hear of what they missed, others are served. */
+  @Test
+  void aThousandComeBackAtOnce() throws Exception {
+    ExecutorService together = Executors.newFixedThreadPool(50);
+    List<ClientSession> sessions = new ArrayList<>();
+    try (LocalServer door = new LocalServer()) {
+      ZooKeeper other = door.connect();
+      other.create("/a", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      long itself = other.getSessionId();
+      for (int i = 0; i < CLIENTS; i++) {
+        ClientSession session = new ClientSession(door.address(), "/");
+        sessions.add(session);
+        session.connect();
+        session.exchange(List.of(RawRequest.getChildren("//", false)));
+        session.close();
+      }
+      other.setData("/a", null, -1);
+
+      List<Future<Integer>> told = new ArrayList<>();
+      for (ClientSession session : sessions) {
+        told.add(together.submit(() -> comeBack(session)));
+      }
+      for (Future<Integer> each : told) {
+        other.exists("/a", false);
+        assertEquals(1, each.get(60, TimeUnit.SECONDS));
+      }
+      assertEquals(itself, other.getSessionId());
+    } finally {
+      together.shutdownNow();
+      for (ClientSession session : sessions) {
+        session.close();
+      }
+    }
+  }
+
+  /** Sets the watches again, as clients do; how many fire at once. */
+  private static int comeBack(ClientSession session) throws IOException {
+    long before = session.id();
+    session.connect();
+    assertEquals(before, session.id());
+    List<String> watched = List.of("/a");
+    return (int)
+        session.exchange(List.of(RawRequest.setWatches(watched, List.of(), List.of()))).stream()
+            .filter(ClientSession.Frame::isEvent)
+            .count();
+  }
+}

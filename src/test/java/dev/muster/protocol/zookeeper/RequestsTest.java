@@ -1,0 +1,130 @@
+package dev.muster.protocol.zookeeper;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.core.Bytes;
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.core.Path;
+import dev.muster.raft.Await;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.apache.jute.InputArchive;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.proto.ConnectRequest;
+import org.apache.zookeeper.proto.GetSASLRequest;
+import org.apache.zookeeper.proto.ReplyHeader;
+import org.apache.zookeeper.proto.RequestHeader;
+import org.apache.zookeeper.proto.SetSASLResponse;
+import org.junit.jupiter.api.Test;
+
+/** What becomes of requests that are not simply answered. */
+class RequestsTest {
+
+  @Test
+  void soManyWaitAndTheRestIsReadLater() throws Exception {
+    int sent = 3 * ZooKeeperLimits.OUTSTANDING_MAX;
+    CountDownLatch answered = new CountDownLatch(sent);
+    try (LocalServer door = new LocalServer()) {
+      ZooKeeper client = door.connect();
+      door.ledger.holdBack();
+      for (int i = 0; i < sent; i++) {
+        client.setData("/a", null, -1, (code, path, context, stat) -> answered.countDown(), null);
+      }
+      Await.until("so many wait", () -> outstanding(door) == ZooKeeperLimits.OUTSTANDING_MAX);
+      for (int i = 0; i < 50; i++) {
+        assertEquals(ZooKeeperLimits.OUTSTANDING_MAX, outstanding(door));
+      }
+      door.ledger.catchUp();
+      assertTrue(answered.await(60, TimeUnit.SECONDS), "all are answered");
+    }
+  }
+
+  @Test
+  void nobodyWaitsForWhatWasAbandoned() throws Exception {
+    try (LocalServer door = new LocalServer()) {
+      ZooKeeper client = door.connect();
+      door.ledger.holdBack();
+      for (int i = 0; i < 3; i++) {
+        client.setData("/a", null, -1, (code, path, context, stat) -> {}, null);
+      }
+      Await.until("they wait", () -> outstanding(door) == 3);
+      client.getTestable().closeSocket();
+      Await.until("none waits", () -> outstanding(door) == 0);
+      door.ledger.catchUp();
+    }
+  }
+
+  private static int outstanding(LocalServer door) throws Exception {
+    String key = "zk_outstanding_requests\t";
+    return WireClient.fourLetters(door.address(), "mntr")
+        .lines()
+        .filter(line -> line.startsWith(key))
+        .mapToInt(line -> Integer.parseInt(line.substring(key.length())))
+        .findAny()
+        .orElseThrow();
+  }
+
+  @Test
+  void requestsAfterAnUnknownOpcodeDoNotRun() throws Exception {
+    try (LocalServer door = new LocalServer();
+        ClientSession session = new ClientSession(door.address(), "/a")) {
+      session.connect();
+      RawRequest create = RawRequest.create("/", null, AccessLists.OPEN, 0, false);
+      List<Integer> errors =
+          session
+              .exchange(List.of(create, RawRequest.unknown(77), RawRequest.delete("/", -1)))
+              .stream()
+              .map(answer -> answer.header().getErr())
+              .toList();
+      assertEquals(List.of(KeeperCode.OK, KeeperCode.UNIMPLEMENTED), errors);
+      assertNotNull(door.connect().exists("/a", false));
+    }
+  }
+
+  @Test
+  void syncShowsWhatWasWrittenElsewhereBefore() throws Exception {
+    try (LocalServer door = new LocalServer()) {
+      ZooKeeper client = door.connect();
+      client.create("/a", new byte[1], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      door.ledger.holdBack();
+      door.ledger.submitElsewhere(
+          new Command.Transact(
+              List.of(), List.of(new Change.SetData(Path.of("/a"), Bytes.wrap(new byte[2])))));
+      assertEquals(1, client.getData("/a", false, null).length, "this node lags");
+      CompletableFuture<byte[]> read = new CompletableFuture<>();
+      client.sync("/", (code, path, context) -> {}, null);
+      client.getData("/a", false, (code, path, context, data, stat) -> read.complete(data), null);
+      Await.until("they wait", () -> outstanding(door) == 2);
+      door.ledger.catchUp();
+      assertArrayEquals(new byte[2], read.get(60, TimeUnit.SECONDS));
+    }
+  }
+
+  /** The official client asks for it as soon as it has a login, and reads the token. */
+  @Test
+  void whoWantsSaslGoesOnWithout() throws Exception {
+    try (LocalServer door = new LocalServer();
+        WireClient client = new WireClient(door.address())) {
+      client.send(WireClient.frame(new ConnectRequest(0, 0, 10_000, 0, new byte[16], false)));
+      assertNotNull(client.receive());
+      client.send(
+          WireClient.frame(new RequestHeader(1, OpCode.SASL), new GetSASLRequest(new byte[1])));
+      InputArchive answer = WireClient.archive(client.receive());
+      ReplyHeader header = new ReplyHeader();
+      header.deserialize(answer, "");
+      assertEquals(0, header.getErr());
+      SetSASLResponse response = new SetSASLResponse();
+      response.deserialize(answer, "");
+      assertNull(response.getToken());
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package dev.muster.protocol.zookeeper;
+
+import java.util.Optional;
+import java.util.Set;
+
+/** Settings of a door for tests: quotas are enforced, all words answered, unless one says more. */
+final class TestSettings {
+  private int tickMillis = 2_000;
+  private int connectionsPerAddressMax;
+  private boolean enforcesQuotas = true;
+  private boolean readOnlyMode;
+  private Set<String> words = Set.of("*");
+
+  TestSettings tickMillis(int millis) {
+    tickMillis = millis;
+    return this;
+  }
+
+  TestSettings connectionsPerAddressMax(int max) {
+    connectionsPerAddressMax = max;
+    return this;
+  }
+
+  TestSettings enforcesQuotas(boolean enforces) {
+    enforcesQuotas = enforces;
+    return this;
+  }
+
+  TestSettings readOnlyMode(boolean isOn) {
+    readOnlyMode = isOn;
+    return this;
+  }
+
+  TestSettings words(String... some) {
+    words = Set.of(some);
+    return this;
+  }
+
+  ZooKeeperSettings build() {
+    return new ZooKeeperSettings(
+        "127.0.0.1",
+        0,
+        tickMillis,
+        0,
+        40_000,
+        1 << 20,
+        connectionsPerAddressMax,
+        Optional.empty(),
+        enforcesQuotas,
+        readOnlyMode,
+        words);
+  }
+}

@@ -1,0 +1,108 @@
+package dev.muster.protocol.zookeeper;
+
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import org.apache.jute.BinaryInputArchive;
+import org.apache.jute.BinaryOutputArchive;
+import org.apache.jute.InputArchive;
+import org.apache.jute.Record;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One connection that sends and receives frames: a length of four bytes, then that many bytes. It
+ * knows no rules, so that a test may break them.
+ */
+final class WireClient implements Closeable {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  private final Socket socket = new Socket();
+  private final DataInputStream input;
+
+  WireClient(InetSocketAddress address) throws IOException {
+    socket.setTcpNoDelay(true);
+    socket.setSoTimeout((int) PATIENCE.toMillis());
+    socket.connect(address, (int) PATIENCE.toMillis());
+    input = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+  }
+
+  /** What the server says to one of ZooKeeper's four-letter words. */
+  static String fourLetters(InetSocketAddress address, String word) throws IOException {
+    try (WireClient client = new WireClient(address)) {
+      client.send(word.getBytes(StandardCharsets.US_ASCII));
+      return new String(client.input.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  /** The records one after the other, as a frame with its right length. */
+  static byte[] frame(Record... records) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    bytes.write(new byte[Integer.BYTES], 0, Integer.BYTES);
+    BinaryOutputArchive archive = BinaryOutputArchive.getArchive(bytes);
+    for (Record record : records) record.serialize(archive, "");
+    byte[] frame = bytes.toByteArray();
+    ByteBuffer.wrap(frame).putInt(frame.length - Integer.BYTES);
+    return frame;
+  }
+
+  /** Reads records from what {@link #receive} returned. */
+  static InputArchive archive(byte[] payload) {
+    return BinaryInputArchive.getArchive(new ByteArrayInputStream(payload));
+  }
+
+  /**
+   * Sends these bytes and nothing else.
+   *
+   * @return false if the server has closed the connection
+   */
+  boolean send(byte[] bytes) throws IOException {
+    try {
+      socket.getOutputStream().write(bytes);
+      return true;
+    } catch (SocketException e) {
+      return false;
+    }
+  }
+
+  /**
+   * The next frame without its length; null if the server has closed the connection.
+   *
+   * @throws java.net.SocketTimeoutException if nothing comes for a long time
+   */
+  byte @Nullable [] receive() throws IOException {
+    try {
+      byte[] payload = new byte[input.readInt()];
+      input.readFully(payload);
+      return payload;
+    } catch (EOFException | SocketException e) {
+      return null;
+    }
+  }
+
+  /** Says goodbye as a dying client does, and returns when the server has noticed. */
+  void hangUp() throws IOException {
+    try (this) {
+      socket.shutdownOutput();
+      while (receive() != null) {
+        // What it still had to say is lost.
+      }
+    } catch (SocketException e) {
+      // It was the first to go.
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    socket.close();
+  }
+}

@@ -1,0 +1,357 @@
+package dev.muster.protocol.zookeeper;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.config.Namespaces;
+import dev.muster.core.Bytes;
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.core.Life;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.Reply;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.apache.zookeeper.AddWatchMode;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.OpResult;
+import org.apache.zookeeper.WatchedEvent;
+import org.apache.zookeeper.Watcher.Event.EventType;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+/** What is Muster's own of this door; whether it answers as ZooKeeper does, others find out. */
+class ZooKeeperServerTest {
+  private static final Path ITEM = Path.of("/config/shop/checkout.yaml");
+  private static final Path SECRET = Path.of("/muster/access/tokens/t1");
+
+  private static void publish(LocalServer door, Path path, String content) throws Exception {
+    Reply reply =
+        door.ledger
+            .submit(
+                new Command.Transact(
+                    List.of(),
+                    List.of(
+                        new Change.Ensure(Namespaces.path("shop"), Life.persistent()),
+                        new Change.Ensure(path.parent(), Life.persistent()),
+                        new Change.Put(path, Bytes.utf8(content), Change.attributes(Map.of())))))
+            .get(60, TimeUnit.SECONDS);
+    assertTrue(reply instanceof Reply.Done, reply::toString);
+  }
+
+  @Test
+  void configurationIsReadAndWatchedButNotWritten() throws Exception {
+    try (LocalServer door = new LocalServer()) {
+      publish(door, ITEM, "retries: 3");
+      ZooKeeper client = door.connect();
+      BlockingQueue<WatchedEvent> events = new LinkedBlockingQueue<>();
+      byte[] read = client.getData(ITEM.toString(), events::add, null);
+      assertEquals("retries: 3", new String(read, StandardCharsets.UTF_8));
+      publish(door, ITEM, "retries: 5");
+      WatchedEvent event = events.poll(60, TimeUnit.SECONDS);
+      assertEquals(EventType.NodeDataChanged, event == null ? null : event.getType());
+      assertThrows(
+          KeeperException.NoAuthException.class,
+          () -> client.setData(ITEM.toString(), new byte[0], -1));
+      assertThrows(
+          KeeperException.NoAuthException.class,
+          () -> client.create(ITEM + "/x", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
+      assertThrows(KeeperException.NotEmptyException.class, () -> client.delete("/config", -1));
+    }
+  }
+
+  /** Kafka, for one, keeps its topics' settings there. */
+  @Test
+  void whatIsNoNamespaceIsFree() throws Exception {
+    try (LocalServer door = new LocalServer()) {
+      ZooKeeper client = door.connect();
+      client.create("/config", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      client.create("/config/topics", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      client.create("/config/topics/t", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      client.setData("/config/topics/t", new byte[1], -1);
+    }
+  }
+
+  @Test
+  void sharedRootsEnforceTheirAcl() throws Exception {
+    try (LocalServer door = new LocalServer()) {
+      ZooKeeper owner = door.connect();
+      owner.addAuthInfo("digest", "owner:secret".getBytes(StandardCharsets.UTF_8));
+      ZooKeeper anonymous = door.connect();
+      for (String root : List.of("/config", "/services")) {
+        owner.create(root, null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+        owner.create(root + "/a", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        for (Executable denied :
+            List.<Executable>of(
+                () -> anonymous.delete(root + "/a", -1),
+                () ->
+                    anonymous.create(root + "/b", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
+                () -> anonymous.getChildren(root, false),
+                () -> anonymous.setData(root, null, -1),
+                () -> anonymous.setACL(root, Ids.OPEN_ACL_UNSAFE, -1))) {
+          assertThrows(KeeperException.NoAuthException.class, denied, root);
+        }
+        owner.setData(root, new byte[] {7}, 0);
+        owner.setACL(root, Ids.OPEN_ACL_UNSAFE, 0);
+        assertArrayEquals(new byte[] {7}, anonymous.getData(root, false, null));
+        anonymous.delete(root + "/a", -1);
+        owner.delete(root, 1);
+        assertNull(owner.exists(root, false));
+      }
+    }
+  }
+
+  @Test
+  void clientHistoryIsSeparateFromConfigHistory() throws Exception {
+    try (LocalServer door = new LocalServer()) {
+      ZooKeeper client = door.connect();
+      BlockingQueue<WatchedEvent> events = new LinkedBlockingQueue<>();
+      client.addWatch("/history", events::add, AddWatchMode.PERSISTENT_RECURSIVE);
+      publish(door, Path.of("/history/shop/a.yaml/1"), "release");
+      Node releases = door.ledger.local().tree().find(Path.of("/history"));
+      assertNull(client.exists("/history", false));
+
+      for (String path : List.of("/history", "/history/job", "/history/shop")) {
+        assertEquals(path, client.create(path, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
+        assertEquals(path, events.poll(20, TimeUnit.SECONDS).getPath());
+      }
+      client.create("/.zk-history", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      assertEquals(
+          Set.of("history", ".zk-history", "zookeeper"),
+          Set.copyOf(client.getChildren("/", false)));
+      assertEquals(List.of(), client.getChildren("/history/shop", false));
+      String numbered =
+          client.create("/history", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
+      assertTrue(numbered.matches("/history\\d{10}"), numbered);
+      client.delete("/history/shop", -1);
+      assertSame(releases, door.ledger.local().tree().find(Path.of("/history")));
+    }
+  }
+
+  @Test
+  void whatTheServicesKeepIsNotThere() throws Exception {
+    try (LocalServer door = new LocalServer()) {
+      publish(door, SECRET, "hash");
+      ZooKeeper client = door.connect();
+      assertNull(client.exists(SECRET.toString(), false));
+      assertEquals(List.of("zookeeper"), client.getChildren("/", false));
+      // Nor can anybody find out by what is refused.
+      for (String path : List.of(SECRET.toString(), SECRET + "x")) {
+        assertThrows(KeeperException.NoNodeException.class, () -> client.setData(path, null, -1));
+        assertThrows(KeeperException.NoNodeException.class, () -> client.delete(path, -1));
+      }
+    }
+  }
+
+  @Test
+  void quotasDoNotTellWhatIsHidden() throws Exception {
+    try (LocalServer door = new LocalServer()) {
+      publish(door, SECRET, "hash");
+      ZooKeeper client = door.connect();
+      String quota = "/zookeeper/quota";
+      for (String name : List.of("muster", "zookeeper_stats")) {
+        quota += "/" + name;
+        client.create(quota, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      }
+      assertEquals(
+          "count=0,bytes=0",
+          new String(client.getData(quota, false, null), StandardCharsets.UTF_8));
+    }
+  }
+
+  /** As there, until somebody wants it. */
+  @Test
+  void aHardQuotaIsOnlyToldWhereItIsNotEnforced() throws Exception {
+    ZooKeeperSettings settings = new TestSettings().enforcesQuotas(false).build();
+    try (LocalServer door = new LocalServer(settings, true)) {
+      ZooKeeper client = door.connect();
+      client.create("/a", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      client.create("/zookeeper/quota/a", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      client.create(
+          "/zookeeper/quota/a/zookeeper_limits",
+          "count=-1,bytes=-1=;countHardLimit=1".getBytes(StandardCharsets.UTF_8),
+          Ids.OPEN_ACL_UNSAFE,
+          CreateMode.PERSISTENT);
+      client.create("/a/b", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    }
+  }
+
+  @Test
+  void whereNobodyWatchesNothingWaits() throws Exception {
+    try (LocalServer door = new LocalServer()) {
+      ZooKeeper client = door.connect();
+      assertEquals(0, door.ledger.parked());
+      client.exists("/a", true);
+      assertEquals(1, door.ledger.parked());
+      client.create("/a", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+      while (door.ledger.parked() > 0 && System.nanoTime() < end) {
+        Thread.onSpinWait();
+      }
+      assertEquals(0, door.ledger.parked());
+    }
+  }
+
+  @Test
+  void noDataIsNotEmptyData() throws Exception {
+    try (LocalServer door = new LocalServer()) {
+      ZooKeeper client = door.connect();
+      client.create("/none", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      client.create("/empty", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      assertNull(client.getData("/none", false, null));
+      assertArrayEquals(new byte[0], client.getData("/empty", false, null));
+    }
+  }
+
+  @Test
+  void aSequentialNodeNeedsNoNameBeforeItsNumber() throws Exception {
+    try (LocalServer door = new LocalServer()) {
+      ZooKeeper client = door.connect();
+      client.create("/a", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      CreateMode sequential = CreateMode.EPHEMERAL_SEQUENTIAL;
+      assertEquals("/a/0000000000", client.create("/a/", null, Ids.OPEN_ACL_UNSAFE, sequential));
+      String created = client.create("/", null, Ids.OPEN_ACL_UNSAFE, sequential);
+      assertTrue(created.matches("/\\d{10}"), created);
+      assertEquals(client.getSessionId(), client.exists(created, false).getEphemeralOwner());
+    }
+  }
+
+  /** Whoever leads by an ephemeral node must hear that it is gone, also if it says nothing else. */
+  @Test
+  void anIdleClientHearsThatItsSessionHasEnded() throws Exception {
+    try (LocalServer door = new LocalServer()) {
+      BlockingQueue<KeeperState> states = new LinkedBlockingQueue<>();
+      ZooKeeper client = door.connect(event -> states.add(event.getState()));
+      assertEquals(KeeperState.SyncConnected, states.poll(60, TimeUnit.SECONDS));
+      Command end = new Command.CloseSessions(List.of(), List.of(client.getSessionId()));
+      assertTrue(door.ledger.submit(end).get(60, TimeUnit.SECONDS) instanceof Reply.Done);
+      KeeperState state = states.poll(60, TimeUnit.SECONDS);
+      while (state == KeeperState.Disconnected) {
+        state = states.poll(60, TimeUnit.SECONDS);
+      }
+      assertEquals(KeeperState.Expired, state);
+    }
+  }
+
+  /** A few kilobytes must not become an entry of megabytes, which no log takes. */
+  @Test
+  void whatAClientIsKnownAsCountsAgainstTheSizeOfItsWrites() throws Exception {
+    try (LocalServer door = new LocalServer()) {
+      ZooKeeper client = door.connect();
+      for (int i = 0; i < 30; i++) {
+        client.addAuthInfo(
+            "digest", (i + "x".repeat(490) + ":secret").getBytes(StandardCharsets.UTF_8));
+      }
+      List<Op> checks = IntStream.range(0, 250).mapToObj(i -> Op.check("/" + i, -1)).toList();
+      assertThrows(KeeperException.BadArgumentsException.class, () -> client.multi(checks));
+      List<ACL> many = new ArrayList<>();
+      for (int i = 0; i < 20_000; i++) {
+        many.add(new ACL(i, Ids.AUTH_IDS));
+      }
+      assertThrows(
+          KeeperException.InvalidACLException.class,
+          () -> client.create("/a", null, many, CreateMode.PERSISTENT));
+      client.create("/a", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    }
+  }
+
+  /** HBase deletes as much at once as fits into a request. */
+  @Test
+  void aTransactionHasRoomForAllThatARequestHolds() throws Exception {
+    try (LocalServer door = new LocalServer()) {
+      ZooKeeper client = door.connect();
+      List<Op> deletions = new ArrayList<>();
+      for (int i = 0; i < 4; i++) {
+        List<Op> creations = new ArrayList<>();
+        for (int j = 0; j < 3_000; j++) {
+          String path = "/" + "n".repeat(50) + (i * 3_000 + j);
+          creations.add(Op.create(path, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
+          deletions.add(Op.delete(path, -1));
+        }
+        client.multi(creations);
+      }
+      assertEquals(12_000 + 3, client.getAllChildrenNumber("/"), "and ZooKeeper's own");
+      client.multi(deletions);
+      assertEquals(3, client.getAllChildrenNumber("/"));
+    }
+  }
+
+  @Test
+  void theSuperUserIsAboveLists() throws Exception {
+    String digest = DigestAuthenticationProvider.generateDigest("super:secret");
+    ZooKeeperSettings settings =
+        ZooKeeperSettings.of(
+            "127.0.0.1",
+            0,
+            Duration.ofSeconds(2),
+            Optional.empty(),
+            Optional.of(Duration.ofSeconds(90)),
+            1 << 20,
+            0,
+            Optional.of(digest),
+            false,
+            false,
+            Set.of());
+    assertEquals(90_000, settings.negotiate(Integer.MAX_VALUE));
+    assertEquals(4_000, settings.negotiate(0));
+    try (LocalServer door = new LocalServer(settings, true)) {
+      ZooKeeper owner = door.connect();
+      owner.addAuthInfo("digest", "owner:secret".getBytes(StandardCharsets.UTF_8));
+      owner.create("/a", new byte[1], Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+      ZooKeeper other = door.connect();
+      assertThrows(KeeperException.NoAuthException.class, () -> other.getData("/a", false, null));
+      other.addAuthInfo("digest", "super:secret".getBytes(StandardCharsets.UTF_8));
+      assertEquals(1, other.getData("/a", false, null).length);
+    }
+  }
+
+  @Test
+  void anAddressHasSoManyConnections() throws Exception {
+    ZooKeeperSettings settings = new TestSettings().connectionsPerAddressMax(1).build();
+    try (LocalServer door = new LocalServer(settings, true)) {
+      ZooKeeper first = door.connect();
+      try (WireClient second = new WireClient(door.address())) {
+        assertNull(second.receive(), "closed at once");
+      }
+      assertEquals(List.of("zookeeper"), first.getChildren("/", false));
+    }
+  }
+
+  @Test
+  void secretsAreListedButNotRead() throws Exception {
+    try (LocalServer door = new LocalServer()) {
+      publish(door, ITEM, "ciphertext");
+      Change mark = new Change.SetAttributes(ITEM, Change.attributes(Map.of("secret", "true")));
+      door.ledger.submit(new Command.Transact(List.of(), List.of(mark))).get(20, TimeUnit.SECONDS);
+      ZooKeeper client = door.connect();
+      String path = ITEM.toString();
+      assertThrows(KeeperException.NoAuthException.class, () -> client.getData(path, false, null));
+      assertEquals(
+          List.of(new OpResult.ErrorResult(KeeperCode.NO_AUTH)),
+          client.multi(List.of(Op.getData(path))));
+      assertEquals(List.of(ITEM.name()), client.getChildren("/config/shop", false));
+      assertEquals(0, client.exists(path, false).getVersion());
+    }
+  }
+}

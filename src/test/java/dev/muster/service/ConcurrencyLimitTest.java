@@ -1,0 +1,44 @@
+package dev.muster.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.muster.protocol.http.HttpResult;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.subscription.Cancellable;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+class ConcurrencyLimitTest {
+  private final ConcurrencyLimit turns =
+      new ConcurrencyLimit(2, ErrorCode.TOO_MANY_SEARCHES, "searches");
+
+  private Cancellable run(Supplier<Uni<HttpResult>> work) {
+    return turns.run(work).subscribe().with(answer -> {}, failure -> {});
+  }
+
+  @Test
+  void aTurnIsGivenBackHoweverTheWorkEnds() {
+    Cancellable first = run(() -> Uni.createFrom().nothing());
+    for (int i = 0; i < 5; i++) {
+      run(() -> Uni.createFrom().item(HttpResult.of(200)));
+      run(() -> Uni.createFrom().failure(new IllegalStateException("fails")));
+      assertThrows(
+          IllegalStateException.class,
+          () ->
+              run(
+                  () -> {
+                    throw new IllegalStateException("fails at once");
+                  }));
+    }
+    run(() -> Uni.createFrom().nothing());
+    ServiceException refused =
+        assertThrows(
+            ServiceException.class, () -> run(() -> Uni.createFrom().item(HttpResult.of(200))));
+    assertEquals(
+        "This node is already running 2 searches. Try again later.",
+        String.valueOf(refused.getMessage()));
+    first.cancel();
+    run(() -> Uni.createFrom().item(HttpResult.of(200)));
+  }
+}
