@@ -15,9 +15,4 @@ final class LogFactorySubstitution {
   public static Log getLog(Class<?> type) {
     return new Slf4jLogImpl(type);
   }
-
-  @Substitute
-  public static Log getLog(String category) {
-    return new Slf4jLogImpl(category);
-  }
 }

@@ -93,7 +93,7 @@ public abstract class Wait<T> {
             (changes, error) ->
                 onLoop(
                     () -> {
-                      if (watches.remove(watch)) {
+                      if (watches.removeIf(each -> each == watch)) {
                         changed(point, watch.join());
                       }
                     }));
