@@ -9,8 +9,9 @@ import java.util.Locale;
  * @param kind how it is known
  * @param name what others know it by; goes with what it does
  * @param roles names of {@link Role}s; of one that does not exist it has nothing
+ * @param unassigned the names from the identity provider, if none of them has a role
  */
-public record Identity(Kind kind, String name, List<String> roles) {
+public record Identity(Kind kind, String name, List<String> roles, List<Holder> unassigned) {
   /** Whoever reaches a node that answers without tokens. */
   public static final Identity ANYONE = new Identity(Kind.ANYONE, "", List.of(Role.ADMIN.name()));
 
@@ -40,5 +41,10 @@ public record Identity(Kind kind, String name, List<String> roles) {
 
   public Identity {
     roles = List.copyOf(roles);
+    unassigned = List.copyOf(unassigned);
+  }
+
+  public Identity(Kind kind, String name, List<String> roles) {
+    this(kind, name, roles, List.of());
   }
 }

@@ -2,15 +2,21 @@ package dev.muster.service;
 
 import dev.muster.access.Address;
 import dev.muster.access.Authority;
+import dev.muster.access.Holder;
 import dev.muster.access.Identity;
 import dev.muster.access.Verb;
 import dev.muster.audit.Journal;
 import dev.muster.ledger.Ledger;
 import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The authorization, rate limits and audit log that every {@link Call} is subject to. */
 @Singleton
 public class Policy {
+  private static final int NAMES_LISTED_MAX = 20;
+
   private final Ledger ledger;
   private final Authority authority;
   private final RateLimits rateLimits;
@@ -38,16 +44,26 @@ public class Policy {
       return;
     }
     Verb verb = permission.verb();
-    String detail =
-        verb == null
-            ? "'%s' has no permissions on %s.".formatted(who.name(), permission.on())
-            : "Permission denied for '%s'. %s"
-                .formatted(
-                    who.name(),
-                    authority.explain(ledger.local(), who, verb, permission.on()).why());
-    throw new ServiceException(ErrorCode.NOT_ALLOWED, detail)
+
+    throw new ServiceException(ErrorCode.NOT_ALLOWED, explainDenial(who, verb, permission.on()))
         .with("verb", verb == null ? "anything" : verb.text())
         .with("on", permission.on().toString());
+  }
+
+  private String explainDenial(Identity who, @Nullable Verb verb, Address on) {
+    List<Holder> names = who.unassigned();
+    if (!names.isEmpty()) {
+      return "Permission denied. No role is assigned to any of your identities: "
+          + names.stream()
+              .limit(NAMES_LISTED_MAX)
+              .map(Holder::toString)
+              .collect(Collectors.joining(", "))
+          + (names.size() > NAMES_LISTED_MAX ? ", ..." : ".");
+    }
+    return verb == null
+        ? "'%s' has no permissions on %s.".formatted(who.name(), on)
+        : "Permission denied for '%s'. %s"
+            .formatted(who.name(), authority.explain(ledger.local(), who, verb, on).why());
   }
 
   void checkRateLimit(Caller caller, Action action, Address on) {
