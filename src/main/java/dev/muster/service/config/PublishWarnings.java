@@ -1,0 +1,126 @@
+package dev.muster.service.config;
+
+import dev.muster.access.Verb;
+import dev.muster.config.Outcome;
+import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.effective.Preview;
+import dev.muster.config.effective.PublishCheck;
+import dev.muster.config.item.Content;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.core.Bytes;
+import dev.muster.core.State;
+import dev.muster.format.Format;
+import dev.muster.ledger.Ledger;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.Deleted;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Warns a publisher about the effective configurations that fail after its write. */
+@Singleton
+public class PublishWarnings {
+  private static final Content EMPTY = new Content(Format.YAML.contentType(), Bytes.EMPTY);
+
+  private final EffectiveConfigs configs;
+  private final Ledger ledger;
+
+  PublishWarnings(EffectiveConfigs configs, Ledger ledger) {
+    this.configs = configs;
+    this.ledger = ledger;
+  }
+
+  /** Returns the result of a write with its warnings, or throws its rejection. */
+  public Uni<Versioned<ItemWritten>> written(Call call, ItemKey key, Outcome outcome) {
+    return written(call, key, outcome, false);
+  }
+
+  Uni<Versioned<ItemWritten>> written(Call call, ItemKey key, Outcome outcome, boolean patch) {
+    Outcome.Written written = Outcomes.written(outcome);
+    return withWarnings(
+        call,
+        key,
+        warnings ->
+            Outcomes.versioned(
+                written,
+                new ItemWritten(
+                    key.namespace(),
+                    key.name(),
+                    written.stat().modifiedRevision(),
+                    written.release() == 0 ? null : written.release(),
+                    Outcomes.result(written),
+                    patch ? written.inPlace() : null,
+                    warnings)));
+  }
+
+  /** Returns the result of a deletion with its warnings, or throws its rejection. */
+  public Uni<Versioned<Deleted>> deleted(Call call, ItemKey key, Outcome outcome) {
+    long revision = Outcomes.deleted(outcome, key.name()).revision();
+    return withWarnings(
+        call,
+        key,
+        warnings -> Versioned.at(revision, new Deleted(key.name(), revision, "deleted", warnings)));
+  }
+
+  private <T> Uni<T> withWarnings(
+      Call call, ItemKey key, Function<@Nullable List<String>, T> result) {
+    PublishCheck check = check(call, ledger.local(), key.namespace(), Set.of(key.name()));
+    boolean needed = check.isNeeded();
+    return Workers.run(
+        needed,
+        () -> {
+          List<String> warnings = needed ? describe(call, check) : List.of();
+          return result.apply(warnings.isEmpty() ? null : warnings);
+        });
+  }
+
+  /** Returns the warnings for a state in which the items have changed. Call it on a worker. */
+  public List<String> find(Call call, State state, String namespace, Set<String> items) {
+    PublishCheck check = check(call, state, namespace, items);
+    return check.isNeeded() ? describe(call, check) : List.of();
+  }
+
+  /** Returns the warnings that publishing a request would cause. Its secrets count as empty. */
+  public List<String> find(Call call, State state, String namespace, ChangeRequest request) {
+    Map<String, Preview.Edit> edits = new LinkedHashMap<>();
+    for (ChangeRequest.Item item : request.items()) {
+      Content content = item.content();
+      boolean isSecret =
+          content != null && (content.isSealed() || item.becameSecret(state, namespace));
+      edits.put(item.name(), new Preview.Edit(item.name(), isSecret ? EMPTY : content));
+    }
+    return find(
+        call,
+        Preview.of(state, namespace, List.copyOf(edits.values())).state(),
+        namespace,
+        edits.keySet());
+  }
+
+  private PublishCheck check(Call call, State state, String namespace, Set<String> items) {
+    return configs.check(
+        state, namespace, items, item -> call.may(Verb.REVEAL, Addresses.item(namespace, item)));
+  }
+
+  private static List<String> describe(Call call, PublishCheck check) {
+    return check.failures().stream().map(failure -> describe(call, failure)).distinct().toList();
+  }
+
+  private static String describe(Call call, PublishCheck.Failure failure) {
+    var client = failure.client();
+    if (!failure.items().stream()
+        .allMatch(item -> call.may(Verb.READ, Addresses.item(client.namespace(), item)))) {
+      return "An effective configuration that uses this change fails. Details need read permission on all its layers.";
+    }
+    String profile = client.profiles().isEmpty() ? "" : " with profile " + client.profiles().get(0);
+    return "The effective configuration of '%s'%s fails: %s"
+        .formatted(client.app(), profile, failure.detail());
+  }
+}
