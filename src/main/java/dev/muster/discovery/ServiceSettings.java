@@ -6,6 +6,8 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.core.Bytes;
 import dev.muster.core.Limits;
 import dev.muster.core.Node;
@@ -53,6 +55,16 @@ public record ServiceSettings(
           List.of());
 
   private static final ObjectMapper JSON = new ObjectMapper(new JsonFactory());
+  private static final int CACHE_BYTES_MAX = 1 << 20;
+
+  /** By node identity. Every lookup and every stream event needs the weight rules. */
+  private static final Cache<Node, ServiceSettings> PARSED =
+      Caffeine.newBuilder()
+          .executor(Runnable::run)
+          .weakKeys()
+          .maximumWeight(CACHE_BYTES_MAX)
+          .weigher((Node node, ServiceSettings parsed) -> node.data().length())
+          .build();
 
   /**
    * @throws InvalidInstanceException naming the field that is wrong
@@ -135,7 +147,7 @@ public record ServiceSettings(
   /** Of the node of a service; the defaults where nothing is set. */
   public static ServiceSettings of(@Nullable Node service) {
     Node node = service == null ? null : service.child(NODE);
-    return node == null ? DEFAULT : decode(node.data());
+    return node == null ? DEFAULT : PARSED.get(node, stored -> decode(stored.data()));
   }
 
   /** The node that holds the settings of a service; nothing where nothing is set. */

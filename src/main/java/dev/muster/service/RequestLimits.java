@@ -72,12 +72,8 @@ public final class RequestLimits {
   /** Of such a list. */
   public static final int PROMETHEUS_BYTES_MAX = 32 << 20;
 
-  public static final int ENCODED_ENTRIES_MAX = 256;
   public static final int ENCODED_ANSWER_BYTES_MAX = 4 << 20;
   public static final long ENCODED_BYTES_MAX = 32 << 20;
-
-  /** Services whose settings are kept parsed. */
-  public static final int PARSED_SETTINGS_MAX = 1_024;
 
   /** Services whose passing instances are kept counted. */
   public static final int COUNTED_SERVICES_MAX = 1 << 16;

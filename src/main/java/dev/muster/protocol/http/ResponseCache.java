@@ -1,57 +1,64 @@
 package dev.muster.protocol.http;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.core.Bytes;
-import dev.muster.core.Node;
+import dev.muster.service.RequestLimits;
 import jakarta.inject.Singleton;
 import java.lang.ref.WeakReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encoded answers, kept as long as the immutable node that they were made from is the current one:
- * thousands of polls that a change wakes share one encoding. Threads that ask at the same moment
- * may each make one.
+ * Shares one encoding among the thousands of polls that a change wakes. Concurrent misses each
+ * encode the response, so that an event loop never waits for another thread.
  */
 @Singleton
 public class ResponseCache {
-  private record Entry(String key, WeakReference<Node> node, Bytes json)
-      implements ByteCache.Entry {
-    @Override
-    public int length() {
-      return json.length();
-    }
-  }
+  /** Roughly the heap that an entry needs besides its bytes. */
+  static final int ENTRY_OVERHEAD_BYTES = 256;
 
-  private final ByteCache<Entry> kept = new ByteCache<>();
+  private record Entry(WeakReference<Object> source, Bytes json) {}
+
+  private final Cache<String, Entry> entries =
+      Caffeine.newBuilder()
+          .executor(Runnable::run)
+          .maximumWeight(RequestLimits.ENCODED_BYTES_MAX)
+          .weigher(
+              (String key, Entry entry) ->
+                  ENTRY_OVERHEAD_BYTES + key.length() + entry.json.length())
+          .build();
 
   /**
-   * The JSON of an answer.
+   * Returns a response as JSON.
    *
-   * @param key of the question: the same key and the same node have the same answer
-   * @param node at the top of all that the answer was made from
+   * @param key identifies the request, including its path
+   * @param source the immutable object that the response derives from; held weakly and compared by
+   *     identity
    */
-  public byte[] json(String key, Node node, Supplier<Object> answer) {
-    return bytes(key, node, () -> Json.encode(answer.get()));
+  public byte[] json(String key, Object source, Supplier<Object> response) {
+    return bytes(key, source, () -> Json.encode(response.get()));
   }
 
-  /** Whether an answer is kept, so that telling it costs nothing; it may be pushed out later. */
-  public boolean knows(String key, Node node) {
-    return find(key, node) != null;
-  }
-
-  /** As {@link #json}, of an answer that encodes itself. */
-  public byte[] bytes(String key, Node node, Supplier<byte[]> answer) {
-    Entry known = find(key, node);
-    if (known != null) {
-      return known.json.array();
+  /** Like {@link #json}, for a response that encodes itself. */
+  public byte[] bytes(String key, Object source, Supplier<byte[]> encode) {
+    byte[] json = find(key, source);
+    if (json == null) {
+      json = encode.get();
+      if (json.length <= RequestLimits.ENCODED_ANSWER_BYTES_MAX) {
+        entries.put(key, new Entry(new WeakReference<>(source), Bytes.wrap(json)));
+      }
     }
-    byte[] json = answer.get();
-    kept.keep(key.hashCode(), new Entry(key, new WeakReference<>(node), Bytes.wrap(json)));
     return json;
   }
 
-  private @Nullable Entry find(String key, Node node) {
-    Entry known = kept.find(key.hashCode());
-    return known != null && known.node.refersTo(node) && known.key.equals(key) ? known : null;
+  /** Returns whether the response is cached at this moment. */
+  public boolean knows(String key, Object source) {
+    return find(key, source) != null;
+  }
+
+  private byte @Nullable [] find(String key, Object source) {
+    Entry entry = entries.getIfPresent(key);
+    return entry != null && entry.source.refersTo(source) ? entry.json.array() : null;
   }
 }

@@ -29,3 +29,4 @@ public final class InstanceMasking {
     return admission.has(context, register) ? node.data() : CheckHeaders.mask(node.data());
   }
 }
+// LEGACY

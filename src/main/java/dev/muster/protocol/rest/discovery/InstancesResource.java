@@ -5,6 +5,7 @@ import dev.muster.core.Node;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.Selection;
+import dev.muster.discovery.ServiceSettings;
 import dev.muster.ledger.Ledger;
 import dev.muster.protocol.http.EntityTag;
 import dev.muster.protocol.http.Headers;
@@ -62,7 +63,6 @@ public class InstancesResource {
   private final ResponseCache encoded;
   private final EventStreams streams;
   private final Ledger ledger;
-  private final ParsedSettings settings = new ParsedSettings();
 
   InstancesResource(LongPolls polls, ResponseCache encoded, EventStreams streams, Ledger ledger) {
     this.polls = polls;
@@ -170,6 +170,7 @@ public class InstancesResource {
         // Weighed by what is set now, not when it happened: never by something older than the
         // event.
         // Whoever set something newer is told of next, and has the list read again.
-        InstanceJson.event(id, event.node(), settings.of(ledger.local().tree().find(service))));
+        InstanceJson.event(
+            id, event.node(), ServiceSettings.of(ledger.local().tree().find(service))));
   }
 }

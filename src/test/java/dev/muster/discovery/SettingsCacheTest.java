@@ -1,4 +1,4 @@
-package dev.muster.protocol.rest.discovery;
+package dev.muster.discovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
@@ -11,10 +11,7 @@ import dev.muster.core.Command;
 import dev.muster.core.Life;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
-import dev.muster.discovery.InstanceKey;
-import dev.muster.discovery.ServiceSettings;
 import dev.muster.discovery.ServiceSettings.WeightRule;
-import dev.muster.discovery.Services;
 import dev.muster.ledger.LocalLedger;
 import dev.muster.selector.Selector;
 import java.util.List;
@@ -23,11 +20,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePMap;
 
-class ParsedSettingsTest {
+class SettingsCacheTest {
   private static final Path SERVICE = InstanceKey.servicePath("shop", "cart");
 
   private final LocalLedger ledger = new LocalLedger();
-  private final ParsedSettings parsed = new ParsedSettings();
 
   @AfterEach
   void close() {
@@ -69,20 +65,20 @@ class ParsedSettingsTest {
   @Test
   void theyAreParsedAgainOnlyWhenTheyChange() throws Exception {
     weigh(5);
-    ServiceSettings first = parsed.of(service());
+    ServiceSettings first = ServiceSettings.of(service());
     assertEquals(5, first.weights().get(0).weight());
     Node before = service();
     put(SERVICE.child("cart-1"));
     assertNotSame(before, service(), "the service has changed");
-    assertSame(first, parsed.of(service()), "what is set for it has not");
+    assertSame(first, ServiceSettings.of(service()), "what is set for it has not");
     weigh(90);
-    assertEquals(90, parsed.of(service()).weights().get(0).weight());
+    assertEquals(90, ServiceSettings.of(service()).weights().get(0).weight());
   }
 
   @Test
   void whereNothingIsSetTheDefaultsHold() throws Exception {
     put(SERVICE);
-    assertSame(ServiceSettings.DEFAULT, parsed.of(service()));
-    assertSame(ServiceSettings.DEFAULT, parsed.of(null));
+    assertSame(ServiceSettings.DEFAULT, ServiceSettings.of(service()));
+    assertSame(ServiceSettings.DEFAULT, ServiceSettings.of(null));
   }
 }

@@ -1,0 +1,32 @@
+package dev.muster.service.discovery;
+
+import dev.muster.access.TreeAddresses;
+import dev.muster.access.Verb;
+import dev.muster.core.Bytes;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.check.CheckHeaders;
+import dev.muster.discovery.check.StoredChecks;
+import dev.muster.service.Call;
+
+/** Shows health-check header values only to callers that could register the instance. */
+public final class InstanceMasking {
+  private InstanceMasking() {}
+
+  /**
+   * Returns whether the data depends on the caller. Both forms have the same version, so a response
+   * with such data must not be cached.
+   */
+  public static boolean applies(Path path, Node node) {
+    return InstanceKey.isInstance(path) && StoredChecks.mayHave(node.data());
+  }
+
+  /** Returns a node's data as the caller may see it. Nodes other than instances are unchanged. */
+  public static Bytes visibleData(Call call, Path path, Node node) {
+    return !applies(path, node)
+            || call.may(Verb.REGISTER, TreeAddresses.of(path.parent().segments()))
+        ? node.data()
+        : CheckHeaders.mask(node.data());
+  }
+}
