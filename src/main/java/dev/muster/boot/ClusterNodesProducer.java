@@ -4,7 +4,7 @@ import dev.muster.ledger.ClusterNodes;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.NodeFigures;
 import dev.muster.ledger.Peers;
-import dev.muster.protocol.rest.cluster.Digests;
+import dev.muster.service.cluster.Digests;
 import io.quarkus.runtime.Startup;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.enterprise.inject.Produces;

@@ -107,6 +107,8 @@ public enum Action {
   SETTINGS_PUT("settings.put", Verb.ADMIN, Audit.ALWAYS),
   USER_PASSWORD("user.password", null, Audit.ALWAYS),
   SIGN_IN("sign-in", null, Audit.ALWAYS),
+  /** A step of single sign-on. The last one is also recorded as a sign-in. */
+  SIGN_ON("sign-in", null, Audit.DENIALS),
   SIGN_OUT("sign-out", null, Audit.DENIALS),
 
   /** A write to a route that does not exist. */

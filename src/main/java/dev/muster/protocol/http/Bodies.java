@@ -66,15 +66,17 @@ public final class Bodies {
     HttpServerRequest request = context.request();
     String length = request.getHeader(HttpHeaderNames.CONTENT_LENGTH);
     boolean undeclared =
-        length == null
-            && !RequestGate.isChunked(request)
-            && request.version() != HttpVersion.HTTP_2;
+        length == null && !isChunked(request) && request.version() != HttpVersion.HTTP_2;
     if (undeclared || "0".equals(length)) {
       return Uni.createFrom().nullItem();
     }
     demandJson(context);
     return bytes(context, RequestLimits.JSON_BODY_BYTES_MAX)
         .map(json -> json.length == 0 ? null : Json.decode(json, type));
+  }
+
+  static boolean isChunked(HttpServerRequest request) {
+    return request.headers().contains(HttpHeaderNames.TRANSFER_ENCODING);
   }
 
   private static void demandJson(RoutingContext context) {

@@ -1,56 +1,57 @@
 package dev.muster.protocol.http;
 
 import dev.muster.access.AccessLimits;
-import dev.muster.access.SignIns;
-import dev.muster.service.Caller;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.CookieSameSite;
 import io.vertx.ext.web.RoutingContext;
+import org.jspecify.annotations.Nullable;
 
-/** What browsers keep of a sign-in, where no page can read it. */
+/** The browser's sign-in cookies, which scripts cannot read. */
 public final class Cookies {
-  /** That a user has signed in with the browser before. */
-  private static final String BROWSER = "muster-browser";
+  /** Marks a browser that the user has signed in with before. It outlives a sign-out. */
+  private static final String DEVICE = "muster-browser";
 
   private Cookies() {}
 
-  /** Has the browser show this with every request, until it is closed. */
-  public static void keep(RoutingContext context, String secret) {
-    context.response().addCookie(cookie(context, Authenticator.COOKIE, secret));
+  public static @Nullable String session(RoutingContext context) {
+    return value(context, Authenticator.COOKIE);
   }
 
-  public static void forget(RoutingContext context) {
-    context.response().addCookie(cookie(context, Authenticator.COOKIE, "").setMaxAge(0));
+  public static @Nullable String device(RoutingContext context) {
+    return value(context, DEVICE);
   }
 
-  /** Has the browser remember that it is known, also when the user has signed out. */
-  public static void keepBrowser(RoutingContext context, String browser) {
+  public static void set(RoutingContext context, String session, @Nullable String device) {
+    add(context, Cookie.cookie(Authenticator.COOKIE, session));
+    if (device != null) {
+      add(context, Cookie.cookie(DEVICE, device).setMaxAge(AccessLimits.BROWSER_SECONDS));
+    }
+  }
+
+  public static void clearSession(RoutingContext context) {
+    clear(context, Authenticator.COOKIE);
+  }
+
+  static void clear(RoutingContext context, String name) {
+    add(context, Cookie.cookie(name, "").setMaxAge(0));
+  }
+
+  static @Nullable String value(RoutingContext context, String name) {
+    Cookie cookie = context.request().getCookie(name);
+    return cookie == null ? null : cookie.getValue();
+  }
+
+  private static void add(RoutingContext context, Cookie cookie) {
+    boolean secure =
+        context.request().isSSL()
+            || "https".equalsIgnoreCase(context.request().getHeader("X-Forwarded-Proto"));
     context
         .response()
-        .addCookie(cookie(context, BROWSER, browser).setMaxAge(AccessLimits.BROWSER_SECONDS));
-  }
-
-  private static Cookie cookie(RoutingContext context, String name, String value) {
-    return Cookie.cookie(name, value)
-        .setPath("/")
-        .setHttpOnly(true)
-        .setSameSite(CookieSameSite.STRICT)
-        .setSecure(isSecure(context));
-  }
-
-  private static boolean isSecure(RoutingContext context) {
-    return context.request().isSSL()
-        || "https".equalsIgnoreCase(context.request().getHeader("X-Forwarded-Proto"));
-  }
-
-  /** Somebody who says that they are this user. */
-  public static SignIns.Attempt attempt(RoutingContext context, String name, String password) {
-    Cookie browser = context.request().getCookie(BROWSER);
-    var remote = context.request().remoteAddress();
-    return new SignIns.Attempt(
-        name,
-        password,
-        remote == null ? "" : Caller.network(String.valueOf(remote.hostAddress())),
-        browser == null ? null : browser.getValue());
+        .addCookie(
+            cookie
+                .setPath("/")
+                .setHttpOnly(true)
+                .setSameSite(CookieSameSite.STRICT)
+                .setSecure(secure));
   }
 }

@@ -1,7 +1,6 @@
 package dev.muster.protocol.http;
 
 import dev.muster.config.Precondition;
-import dev.muster.protocol.rest.ConfigProblems;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.ServiceException;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -21,7 +20,7 @@ public final class EntityTag {
 
   private EntityTag() {}
 
-  /** What a write demands of the thing it writes. */
+  // LEGACY
   public sealed interface Condition {
     /** No condition. */
     record None() implements Condition {}
@@ -57,11 +56,7 @@ public final class EntityTag {
 
   /** Parses the If-Match or If-None-Match header of a write. */
   public static Precondition precondition(RoutingContext context) {
-    return ConfigProblems.precondition(context);
-  }
 
-  // LEGACY
-  public static Condition condition(RoutingContext context) {
     String match = Headers.single(context, HttpHeaderNames.IF_MATCH);
     String noneMatch = Headers.single(context, HttpHeaderNames.IF_NONE_MATCH);
     if (match != null && noneMatch != null) {
@@ -74,20 +69,32 @@ public final class EntityTag {
             ErrorCode.INVALID_ETAG,
             "On a write, If-None-Match must be '*' (create only), not an entity tag.");
       }
-      return new Condition.Absent();
+      return new Precondition.Absent();
     }
     if (match == null) {
-      return new Condition.None();
+      return new Precondition.None();
     }
     String tag = match.trim();
     if (tag.equals("*")) {
-      return new Condition.Present();
+      return new Precondition.Present();
     }
     if (tag.startsWith("W/")) {
       throw new ServiceException(
           ErrorCode.INVALID_ETAG, "If-Match requires a strong entity tag, without the W/ prefix.");
     }
-    return new Condition.Revision(revision(tag));
+    return new Precondition.Modified(revision(tag));
+  }
+
+  // LEGACY
+  public static Condition condition(RoutingContext context) {
+    Precondition parsed = precondition(context);
+    return parsed instanceof Precondition.Modified modified
+        ? new Condition.Revision(modified.revision())
+        : parsed instanceof Precondition.Absent
+            ? new Condition.Absent()
+            : parsed instanceof Precondition.Present
+                ? new Condition.Present()
+                : new Condition.None();
   }
 
   /** The revisions that a reader holds: {@code If-None-Match}; empty if it sent none. */

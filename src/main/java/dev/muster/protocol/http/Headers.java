@@ -143,7 +143,7 @@ public final class Headers {
    * no contents whose type is only known with them. An answer has the type that it has, as RFC 9110
    * (12.5.1) allows; only streams are asked for by Accept.
    */
-  static void setAcceptAside(RoutingContext context) {
+  public static void setAcceptAside(RoutingContext context) {
     MultiMap headers = context.request().headers();
     String accept = headers.get(HttpHeaderNames.ACCEPT);
     if (accept != null) {

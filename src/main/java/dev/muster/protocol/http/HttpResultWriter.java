@@ -139,7 +139,7 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
    */
   static void writeEntity(RoutingContext context, @Nullable Object entity) {
     Call call = HttpCalls.find(context);
-    if (call != null && call.operation() == null && !Legacy.is(context)) {
+    if (call != null && call.operation() == null) {
       writeFailure(context, new IllegalStateException("The endpoint bypassed the service layer."));
     } else if (entity instanceof Versioned<?> result) {
       HttpResult.json(result)
@@ -155,12 +155,13 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
   }
 
   /** Sends an answer; whatever the client has not sent of its body by now is not read. */
-  static void write(RoutingContext context, HttpResult answer) {
+  public static void write(RoutingContext context, HttpResult answer) {
     Uni<Void> hold = context.remove(HOLD);
     if (hold != null) {
       hold.subscribe().with(done -> send(context, answer));
       return;
     }
+    // LEGACY: from here on, only send(context, answer) stays.
     Legacy.compare(context, answer);
     Future<Void> recorded = Recorder.record(context, answer);
     if (recorded == null) {
@@ -275,7 +276,7 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
   private static boolean leavesBodyUnread(HttpServerRequest request, HttpResult answer) {
     return answer.status() == ErrorCode.BODY_TOO_LARGE.status()
         || answer.status() == ErrorCode.BODY_TIMEOUT.status()
-        || RequestGate.isChunked(request);
+        || Bodies.isChunked(request);
   }
 
   private static void putHead(RoutingContext context, HttpResult answer) {

@@ -8,11 +8,10 @@ import io.vertx.core.http.HttpServerRequest;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses what a page of somebody else's sends by way of a user's browser: the browser reaches what
- * the page's author does not, and adds the user's cookie.
+ * Rejects requests that another site makes through a user's browser, or that a proxy relays to a
+ * node without authentication.
  */
 final class Origins {
   private static final String LOCALHOST = "localhost";
@@ -27,16 +26,10 @@ final class Origins {
 
   private Origins() {}
 
-  /**
-   * Looks at where a request comes from.
-   *
-   * @param byAddress whether the node has to be asked by its address, or as localhost: a name that
-   *     somebody else gives to it would make their page one of its own (DNS rebinding)
-   * @throws ServiceException if a page of others sends it
-   */
-  static void refuseForeign(HttpServerRequest request, boolean byAddress) {
+  /** Prevents DNS rebinding, in which another site points its own name at this node. */
+  static void requireLocalHost(HttpServerRequest request) {
     String host = request.getHeader(HttpHeaderNames.HOST);
-    if (byAddress && host != null && !isOfThisMachine(host)) {
+    if (host != null && !isOfThisMachine(host)) {
       throw new ServiceException(
               ErrorCode.FOREIGN_HOST,
               "Host '"
@@ -45,14 +38,18 @@ final class Origins {
                   + " or localhost. See docs/access.md.")
           .with("header", "Host");
     }
+  }
+
+  /** Prevents cross-site request forgery. */
+  static void requireSameOrigin(HttpServerRequest request) {
     HttpMethod method = request.method();
     if (method == HttpMethod.GET || method == HttpMethod.HEAD || method == HttpMethod.OPTIONS) {
-      return; // changes nothing, and the page does not get to see the answer
+      return; // The browser hides the response from the other site.
     }
     String site = request.getHeader("Sec-Fetch-Site");
     boolean own =
         site == null
-            ? isOwn(request.getHeader(HttpHeaderNames.ORIGIN), host, request)
+            ? originMatchesHost(request)
             : site.equals("same-origin") || site.equals("none");
     if (!own) {
       throw new ServiceException(
@@ -66,7 +63,7 @@ final class Origins {
    * Rejects a request that a proxy marks as forwarded. It arrives over loopback, but its sender may
    * be anywhere.
    */
-  static void refuseForwarded(HttpServerRequest request) {
+  static void requireDirect(HttpServerRequest request) {
     for (String header : PROXY_HEADERS) {
       if (request.headers().contains(header)) {
         throw new ServiceException(
@@ -79,9 +76,9 @@ final class Origins {
     }
   }
 
-  /** Browsers tell the origin of all that changes something; others need not have one. */
-  private static boolean isOwn(
-      @Nullable String origin, @Nullable String host, HttpServerRequest request) {
+  /** Browsers send an Origin with every write. Other clients need not. */
+  private static boolean originMatchesHost(HttpServerRequest request) {
+    String origin = request.getHeader(HttpHeaderNames.ORIGIN);
     if (origin == null) {
       return true;
     }
@@ -93,11 +90,14 @@ final class Origins {
     }
     // A page cannot add a header of its choice to what it sends elsewhere.
     return authority != null
-        && (authority.equalsIgnoreCase(host)
+        && (authority.equalsIgnoreCase(request.getHeader(HttpHeaderNames.HOST))
             || authority.equalsIgnoreCase(request.getHeader("X-Forwarded-Host")));
   }
 
-  /** An address, localhost, or a name without a dot: nobody outside can have those looked up. */
+  /**
+   * Returns whether the host is outside public DNS: an IP address, localhost or a name without
+   * dots.
+   */
   static boolean isOfThisMachine(String host) {
     if (host.startsWith("[")) {
       return true;
@@ -108,7 +108,7 @@ final class Origins {
       return true;
     }
     int last = name.charAt(name.length() - 1);
-    return (last >= '0' && last <= '9') // no top-level domain ends so
+    return (last >= '0' && last <= '9') // No top-level domain ends in a digit.
         || name.toLowerCase(Locale.ROOT).endsWith("." + LOCALHOST);
   }
 }

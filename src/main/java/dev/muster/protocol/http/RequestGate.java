@@ -1,321 +1,199 @@
 package dev.muster.protocol.http;
 
 import dev.muster.access.Address;
-import dev.muster.config.transfer.TransferLimits;
-import dev.muster.protocol.rest.Fenced;
-import dev.muster.protocol.rest.Fencing;
-import dev.muster.protocol.rest.Legacy;
-import dev.muster.protocol.rest.Recorder;
-import dev.muster.protocol.rest.Throttle;
-import dev.muster.protocol.rest.binding.Endpoints;
-import dev.muster.protocol.rest.config.transfer.TransferResource;
+import dev.muster.access.Admittance;
+import dev.muster.service.Call;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.Errors;
 import dev.muster.service.Policy;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.ServiceException;
-import io.netty.handler.codec.http.HttpHeaderNames;
+import io.quarkus.arc.All;
+import io.quarkus.runtime.LaunchMode;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
-import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.inject.Singleton;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at every request before the framework routes it: refuses an Accept that the framework would
- * fail over, and bodies of an ambiguous length. Of those for the API, it refuses malformed paths,
- * which the framework would tidy up and answer as if they were others, bodies that say they are too
- * large, who may not, and who asks for too much.
+ * Validates and authenticates every HTTP request before it is routed. A request reaches a handler
+ * only if its path is public or belongs to an {@link HttpProtocol}.
  */
-@ApplicationScoped
+@Singleton
 public class RequestGate {
-  static final String BASE = "/api/";
+  /** The dashboard's files, and health, metrics and the API documentation. */
+  private static final Pattern PUBLIC_PATHS =
+      Pattern.compile("/(index\\.html|favicon\\.svg|assets/.*|q/.*)?");
 
-  /** Where Quarkus' metrics look for what a request is counted under. */
+  /** The key under which Quarkus looks up the {@code uri} tag of its request metrics. */
   private static final String URI_TEMPLATE = "UrlPathTemplate";
 
-  /** Before all of Quarkus' own routes. */
+  /** Runs before all of Quarkus' own routes. */
   private static final int PRIORITY = 1_000_000;
 
-  private final Authenticator admission;
-  private final SingleSignOn signOn;
-  private final Throttle throttle;
-  private final Recorder recorder;
-  private final Endpoints endpoints;
+  private final List<HttpProtocol> protocols;
+  private final Admittance admittance;
   private final Policy policy;
 
-  RequestGate(
-      Authenticator admission,
-      SingleSignOn signOn,
-      Throttle throttle,
-      Recorder recorder,
-      Endpoints endpoints,
-      Policy policy) {
-    this.endpoints = endpoints;
+  RequestGate(@All List<HttpProtocol> protocols, Admittance admittance, Policy policy) {
+    this.protocols =
+        protocols.stream().sorted(Comparator.comparing(HttpProtocol::basePath).reversed()).toList();
+    this.admittance = admittance;
     this.policy = policy;
-    this.admission = admission;
-    this.signOn = signOn;
-    this.throttle = throttle;
-    this.recorder = recorder;
   }
 
   void register(@Observes Filters filters) {
-    filters.register(this::look, PRIORITY);
+    filters.register(this::filter, PRIORITY);
   }
 
-  /** What is so malformed that the framework's router gives up before any handler. */
   void register(@Observes Router router) {
-    router.errorHandler(ErrorCode.BAD_REQUEST.status(), this::malformed);
-    router.route().order(-PRIORITY).failureHandler(this::failed);
+    router.errorHandler(400, context -> reject(context, RequestChecks.diagnose(context.request())));
+    router.route().order(-PRIORITY).failureHandler(this::routingFailed);
   }
 
-  /** What the framework refuses by a status alone. */
-  private void failed(RoutingContext context) {
-    if (context.response().headWritten()) {
-      context.next();
+  private void filter(RoutingContext context) {
+    HttpServerRequest request = context.request();
+    if (HttpResultWriter.isClosing(request)) {
+      return; // It follows a rejected request, and may be part of that request's body.
+    }
+    try {
+      RequestChecks.checkFraming(request);
+    } catch (ServiceException error) {
+      countAsRejected();
+      HttpResultWriter.writeAndClose(context, encode(context, error));
       return;
     }
-    ServiceException problem = problem(context);
-    if (problem == null) {
-      context.next();
-    } else {
-      HttpResultWriter.write(context, ProblemDetails.result(problem));
+    try {
+      route(context);
+    } catch (ServiceException error) {
+      reject(context, error);
     }
   }
 
-  private @Nullable ServiceException problem(RoutingContext context) {
-    try {
-      checkTarget(context.request());
-    } catch (ServiceException found) {
-      return found;
+  private void route(RoutingContext context) {
+    HttpServerRequest request = context.request();
+    RequestChecks.checkTarget(request);
+    Headers.checkAccept(request);
+    HttpProtocol protocol = protocolOf(context);
+    Bodies.refuseTooLarge(
+        request, protocol == null ? RequestLimits.BODY_BYTES_MAX : protocol.bodyBytesMax(request));
+    String path = normalizedPath(context);
+    if (protocol != null && path.startsWith(protocol.basePath())) {
+      admit(context, protocol);
+    } else if (protocol != null || path.isEmpty()) {
+      throw RequestChecks.diagnose(request);
+    } else if (isPublic(request, path)) {
+      context.next();
+    } else {
+      throw RequestChecks.notFound();
     }
-    String host = context.request().getHeader(HttpHeaderNames.HOST);
+  }
+
+  private void admit(RoutingContext context, HttpProtocol protocol) {
+    Address subject = protocol.subject(context);
+    Call call = HttpCalls.begin(policy, context);
+    if (subject != null) {
+      call.about(subject);
+    }
+    if (admittance == Admittance.THIS_MACHINE) {
+      Origins.requireLocalHost(context.request());
+    }
+    Origins.requireSameOrigin(context.request());
+    protocol
+        .credentials(context)
+        .subscribe()
+        .with(
+            credentials -> {
+              try {
+                call.authenticate(credentials);
+                protocol.dispatch(context);
+              } catch (RuntimeException failure) {
+                reject(context, failure);
+              }
+            },
+            failure -> reject(context, failure));
+  }
+
+  private static boolean isPublic(HttpServerRequest request, String path) {
+    // In development mode, Vite serves the dashboard's sources from arbitrary paths.
+    return PUBLIC_PATHS.matcher(path).matches()
+        || (LaunchMode.current() == LaunchMode.DEVELOPMENT && request.method() == HttpMethod.GET);
+  }
+
+  /** Finds the protocol by the path as it will be routed, or else as it was sent. */
+  private @Nullable HttpProtocol protocolOf(RoutingContext context) {
+    for (String path : List.of(normalizedPath(context), String.valueOf(context.request().path()))) {
+      for (HttpProtocol protocol : protocols) {
+        if (path.startsWith(protocol.basePath())) {
+          return protocol;
+        }
+      }
+    }
+    return null;
+  }
+
+  /** Returns the path that the router matches, or an empty string if it is malformed. */
+  private static String normalizedPath(RoutingContext context) {
+    try {
+      return context.normalizedPath();
+    } catch (IllegalArgumentException malformed) {
+      return "";
+    }
+  }
+
+  /** Adds an error body where the router would send only a status. */
+  private void routingFailed(RoutingContext context) {
+    ServiceException error = context.response().headWritten() ? null : routingError(context);
+    if (error == null) {
+      context.next();
+    } else {
+      reject(context, error);
+    }
+  }
+
+  private @Nullable ServiceException routingError(RoutingContext context) {
+    HttpServerRequest request = context.request();
+    try {
+      RequestChecks.checkTarget(request);
+    } catch (ServiceException error) {
+      return error;
+    }
+    HttpProtocol protocol = protocolOf(context);
     return switch (context.statusCode()) {
-      case 400 ->
-          host == null
-              ? new ServiceException(
-                      ErrorCode.INVALID_HEADER, "An HTTP/1.1 request must have a Host header.")
-                  .with("header", "Host")
-              : new ServiceException(ErrorCode.BAD_REQUEST, "The request is malformed.");
-      case 404, 405 -> endpoints.unmatched(context.request());
+      case 400 -> RequestChecks.diagnose(request);
+      case 404, 405 -> protocol == null ? RequestChecks.notFound() : protocol.unmatched(request);
       case 413 -> new ServiceException(ErrorCode.BODY_TOO_LARGE, "The request body is too large.");
       default -> null;
     };
   }
 
-  /** A request that took the place of one that cannot be read. */
-  private static ServiceException unreadable(String code) {
-    HttpServerOptions limits = StrictRequests.limits();
-    return switch (code) {
-      case "URI_TOO_LONG" ->
-          new ServiceException(
-                  ErrorCode.URI_TOO_LONG,
-                  "The request line is too long. Shorten the path or the query.")
-              .with("max", limits.getMaxInitialLineLength());
-      case "HEADERS_TOO_LARGE" ->
-          new ServiceException(
-                  ErrorCode.HEADERS_TOO_LARGE, "The request headers are too large in total.")
-              .with("max", limits.getMaxHeaderSize());
-      case "INVALID_CONTENT_LENGTH" ->
-          new ServiceException(
-              ErrorCode.INVALID_CONTENT_LENGTH,
-              "Content-Length must be a non-negative integer and appear only once.");
-      case "AMBIGUOUS_LENGTH" ->
-          new ServiceException(
-              ErrorCode.AMBIGUOUS_LENGTH,
-              "Send either Content-Length or 'Transfer-Encoding: chunked', and only once."
-                  + " HTTP/1.0 does not support chunked encoding.");
-      case "INVALID_HEADER" ->
-          new ServiceException(
-                  ErrorCode.INVALID_HEADER, "A request must have exactly one Host header.")
-              .with("header", "Host");
-      default ->
-          new ServiceException(
-              ErrorCode.MALFORMED_REQUEST,
-              "The request is not valid HTTP. Send a request line such as 'GET /path HTTP/1.1',"
-                  + " headers as 'Name: value', and an empty line.");
-    };
+  private void reject(RoutingContext context, Throwable failure) {
+    countAsRejected();
+    HttpResultWriter.write(context, encode(context, Errors.of(failure)));
   }
 
-  private void malformed(RoutingContext context) {
-    ServiceException problem =
-        new ServiceException(ErrorCode.BAD_REQUEST, "The request is malformed.");
-    try {
-      endpoints.parse(context.request().path());
-    } catch (ServiceException found) {
-      problem = found;
-    }
-    refuse(context, problem);
-  }
-
-  private void look(RoutingContext context) {
-    HttpServerRequest request = context.request();
-    if (HttpResultWriter.isClosing(request)) {
-      return; // it came behind what was refused: perhaps part of that one's body
-    }
-    String unreadable = request.getHeader(StrictRequestDecoder.UNREADABLE);
-    if (unreadable != null) {
-      refuseAndClose(context, unreadable(unreadable));
-      return;
-    }
-    try {
-      Bodies.refuseAmbiguousLength(request);
-    } catch (ServiceException problem) {
-      refuseAndClose(context, problem);
-      return;
-    }
-    try {
-      checkTarget(request);
-      Headers.checkAccept(request);
-      Bodies.refuseTooLarge(request, bodyBytesMax(request.path()));
-    } catch (ServiceException problem) {
-      refuse(context, problem);
-      return;
-    }
-    String path = request.path();
-    if (path == null || !(path.startsWith(BASE) || becomesApiPath(context))) {
-      context.next();
-      return;
-    }
-    RequestPath parsed;
-    try {
-      parsed = endpoints.parse(path);
-    } catch (ServiceException problem) {
-      refuse(context, problem);
-      return;
-    }
-    parsed.attachTo(context);
-    if (request.method() != HttpMethod.OPTIONS) {
-      List<String> segments = parsed.segments();
-      HttpCalls.begin(policy, context)
-          .about(new Address(segments.subList(Math.min(2, segments.size()), segments.size())));
-      // LEGACY
-      endpoints
-          .find(request)
-          .ifPresent(
-              endpoint -> {
-                context.put(
-                    "endpoint",
-                    endpoint.method().getDeclaringClass().getSimpleName()
-                        + "."
-                        + endpoint.method().getName());
-                if (endpoint.isLegacy()) {
-                  context.put("legacy", endpoint.method().isAnnotationPresent(Fenced.class));
-                  recorder.follow(context);
-                }
-              });
-    }
-    if (signOn.isShown(request)) {
-      signOn
-          .recognize(context)
-          .subscribe()
-          .with(
-              recognized -> admit(context, parsed), failure -> refuse(context, Errors.of(failure)));
-    } else {
-      admit(context, parsed);
-    }
-  }
-
-  private void admit(RoutingContext context, RequestPath path) {
-    HttpServerRequest request = context.request();
-    try {
-      if (request.method() != HttpMethod.OPTIONS) {
-        HttpCalls.call(context)
-            .authenticate(
-                () -> {
-                  admission.admit(context, path);
-                  return Authenticator.of(context);
-                });
-        if (Legacy.is(context)) {
-          throttle.demandRoom(context, path);
-        }
-      }
-      if (request.headers().contains(Fencing.HEADER)
-          && Legacy.is(context)
-          && !context.<Boolean>get("legacy")) {
-        throw Fencing.notHere();
-      }
-      Headers.setAcceptAside(context);
-    } catch (ServiceException problem) {
-      refuse(context, problem);
-      return;
-    }
-    if (request.method() == HttpMethod.OPTIONS) {
-      tellMethods(context);
-    } else {
-      context.next();
-    }
-  }
-
-  /** The framework would tell those of the whole class. */
-  private void tellMethods(RoutingContext context) {
-    Set<String> allowed = endpoints.methodsAt(String.valueOf(context.request().path()));
-    HttpResultWriter.write(
-        context,
-        allowed.isEmpty()
-            ? ProblemDetails.result(endpoints.unmatched(context.request()))
-            : HttpResult.of(204).withHeader(HttpHeaders.ALLOW, String.join(", ", allowed)));
-  }
-
-  /** What is larger is refused before anything of it is read. */
-  private static int bodyBytesMax(@Nullable String path) {
-    return path != null && path.startsWith(BASE) && path.endsWith(TransferResource.IMPORT)
-        ? TransferLimits.ARCHIVE_BYTES_MAX
-        : RequestLimits.BODY_BYTES_MAX;
-  }
-
-  private void refuse(RoutingContext context, ServiceException problem) {
-    countAsRefused();
-    HttpResultWriter.write(context, endpoints.reject(context, problem));
-  }
-
-  private static void refuseAndClose(RoutingContext context, ServiceException problem) {
-    countAsRefused();
-    HttpResultWriter.writeAndClose(context, ProblemDetails.result(problem));
+  private HttpResult encode(RoutingContext context, ServiceException error) {
+    HttpProtocol protocol = protocolOf(context);
+    return protocol == null ? ProblemDetails.result(error) : protocol.reject(context, error);
   }
 
   /**
-   * What is not routed has no template; by its own path, a hundred bad requests would use up what
-   * the meters keep apart, and the good ones would not be counted any more.
+   * Gives all rejected requests one metrics tag, so that arbitrary paths cannot use up the tag
+   * limit.
    */
-  private static void countAsRefused() {
+  private static void countAsRejected() {
     Context current = Vertx.currentContext();
     if (current != null) {
       current.putLocal(URI_TEMPLATE, "/refused");
     }
-  }
-
-  /** A target that is no path ({@code *}, or the host and port of CONNECT) is routed nowhere. */
-  private static void checkTarget(HttpServerRequest request) {
-    // Not the path: of a target without one, that is a slash.
-    String target = request.uri();
-    boolean hasPath = target.startsWith("/") || target.contains("://");
-    if (!hasPath || request.method() == HttpMethod.CONNECT) {
-      throw new ServiceException(
-          ErrorCode.INVALID_TARGET, "The request target must be a path that starts with a slash.");
-    }
-  }
-
-  /** Whether the framework would tidy the path up to one of the API's. */
-  private static boolean becomesApiPath(RoutingContext context) {
-    try {
-      return context.normalizedPath().startsWith(BASE);
-    } catch (IllegalArgumentException malformed) {
-      return true;
-    }
-  }
-
-  /** Whether the request's body may be of any length: it is not known before it was read. */
-  static boolean isChunked(HttpServerRequest request) {
-    return request.headers().contains(HttpHeaderNames.TRANSFER_ENCODING);
   }
 }

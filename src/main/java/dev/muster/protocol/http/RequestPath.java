@@ -30,7 +30,7 @@ public record RequestPath(List<String> segments) {
     return path == null ? parse(context.request().path()) : path;
   }
 
-  void attachTo(RoutingContext context) {
+  public void attachTo(RoutingContext context) {
     context.put(KEY, this);
   }
 

@@ -1,7 +1,6 @@
 package dev.muster.protocol.rest;
 
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.rest.binding.Endpoints;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.Errors;
 import dev.muster.service.ServiceException;
@@ -11,21 +10,21 @@ import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
 
-/** Where every failure of a request ends, the framework's own included. */
+/** Converts every failure in JAX-RS to an error response. */
 @Singleton
 public class ExceptionMappers {
-  private final Endpoints endpoints;
+  private final RestProtocol rest;
 
-  ExceptionMappers(Endpoints endpoints) {
-    this.endpoints = endpoints;
+  ExceptionMappers(RestProtocol rest) {
+    this.rest = rest;
   }
 
   @ServerExceptionMapper(priority = 1)
   public Response framework(WebApplicationException failure, RoutingContext context) {
     Response response = failure.getResponse();
-    ServiceException problem =
+    ServiceException error =
         switch (response.getStatus()) {
-          case 404, 405 -> endpoints.unmatched(context.request());
+          case 404, 405 -> rest.unmatched(context.request());
           case 413 ->
               new ServiceException(ErrorCode.BODY_TOO_LARGE, "The request body is too large.");
           case 415 ->
@@ -39,7 +38,7 @@ public class ExceptionMappers {
                       .withStatus(response.getStatus())
                   : Errors.of(failure);
         };
-    return respond(problem, context);
+    return respond(error, context);
   }
 
   @ServerExceptionMapper(priority = 2)
@@ -47,8 +46,8 @@ public class ExceptionMappers {
     return respond(Errors.of(failure), context);
   }
 
-  private Response respond(ServiceException problem, RoutingContext context) {
-    HttpResult answer = endpoints.reject(context, problem);
-    return Response.status(answer.status()).entity(answer).build();
+  private Response respond(ServiceException error, RoutingContext context) {
+    HttpResult result = rest.reject(context, error);
+    return Response.status(result.status()).entity(result).build();
   }
 }

@@ -10,7 +10,6 @@ import dev.muster.protocol.http.HttpCalls;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.Query;
 import dev.muster.protocol.http.RequestPath;
-import dev.muster.protocol.http.SingleSignOn;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.Errors;
 import dev.muster.service.ServiceException;
@@ -94,10 +93,8 @@ public class Recorder {
         answer.status() == 200
             && context.get(REVEALS) != null
             && Authenticator.of(context).kind().isPerson();
-    if (!refused
-        && !toldSecret
-        && answer.status() != SingleSignOn.SIGNED_ON
-        && (method == HttpMethod.GET || method == HttpMethod.HEAD)) {
+    if (!refused && !toldSecret && (method == HttpMethod.GET || method == HttpMethod.HEAD)) {
+
       return null; // most of them: not worth a closer look
     }
     RequestPath path = RequestPath.of(context);
@@ -122,7 +119,7 @@ public class Recorder {
     Attempt attempt =
         new Attempt(
             who.name(),
-            who == Identity.ANYONE ? "" : who.kind().text(),
+            who.kind() == Identity.Kind.ANYONE ? "" : who.kind().text(),
             Query.peek(query, ConfigProblems.AUTHOR, ""),
             from,
             rule.action(),

@@ -5,39 +5,27 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.access.Admittance;
-import dev.muster.access.Authority;
-import dev.muster.access.Holders;
-import dev.muster.access.RateLimiter;
-import dev.muster.access.SignIns;
-import dev.muster.access.Tokens;
-import dev.muster.access.Users;
-import dev.muster.audit.Journal;
-import dev.muster.coordination.Steps;
-import dev.muster.coordination.Turns;
-import dev.muster.ledger.LocalLedger;
+import dev.muster.access.Identity;
 import dev.muster.protocol.rest.Http;
-import dev.muster.protocol.rest.Recorder;
-import dev.muster.protocol.rest.Throttle;
-import dev.muster.protocol.rest.binding.Endpoints;
 import dev.muster.service.Errors;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import dev.muster.service.ServiceException;
 import io.quarkus.vertx.http.runtime.filters.Filters;
+import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -48,39 +36,36 @@ import org.junit.jupiter.params.provider.CsvSource;
 public class UnreadableRequestsTest {
   private static final AtomicInteger reached = new AtomicInteger();
   private static Vertx vertx;
-  private static Journal journal;
+
   private static int port;
 
+  private record OpenProtocol(String basePath) implements HttpProtocol {
+    @Override
+    public Uni<Supplier<Identity>> credentials(RoutingContext context) {
+      return Uni.createFrom().item(Identity.ANYONE).map(identity -> () -> identity);
+    }
+
+    @Override
+    public HttpResult reject(RoutingContext context, ServiceException error) {
+      return ProblemDetails.result(error).withHeader("Protocol", basePath);
+    }
+  }
+
   @BeforeAll
-  static void listen(@TempDir Path directory) throws Exception {
-    journal =
-        Journal.open(
-            directory, "n1", new Journal.Retention(Duration.ofDays(1), 1 << 24), () -> 1_000);
+  static void listen() throws Exception {
+
     vertx = Vertx.vertx();
     Router router = Router.router(vertx);
     Filters filters = new Filters();
-    LocalLedger ledger = new LocalLedger();
-    SingleSignOn signOn = new SingleSignOn(false, null, null);
-    Steps steps = new Steps(ledger, new Turns());
     RequestGate gate =
         new RequestGate(
-            new Authenticator(
-                Admittance.THIS_MACHINE,
-                new Tokens(ledger, steps, System::currentTimeMillis),
-                new SignIns(new Users(ledger, steps), ledger, steps, System::currentTimeMillis),
-                new Holders(),
-                signOn,
-                new Authority(),
-                ledger),
-            signOn,
-            new Throttle(
-                Admittance.THIS_MACHINE, new RateLimiter(), ledger, new SimpleMeterRegistry()),
-            new Recorder(journal),
-            new Endpoints(List.of()),
+            List.of(new OpenProtocol("/ping"), new OpenProtocol("/body"), new OpenProtocol("/x")),
+            Admittance.THIS_MACHINE,
             null);
     gate.register(filters);
     gate.register(router);
     router.route().order(-1).handler(filters.getFilters().get(0).getHandler());
+    router.route("/unclaimed").handler(context -> context.response().end("reached"));
     router.route("/ping").handler(context -> context.response().end("pong"));
     router
         .put("/body")
@@ -111,7 +96,6 @@ public class UnreadableRequestsTest {
   @AfterAll
   static void close() throws Exception {
     vertx.close().toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
-    journal.close();
   }
 
   private static String raw(String request) throws IOException {
@@ -127,6 +111,25 @@ public class UnreadableRequestsTest {
     assertTrue(answer.startsWith("HTTP/1.1 " + status + " "), answer);
     assertTrue(answer.contains("content-type: application/problem+json"), answer);
     assertTrue(answer.contains("\"status\":" + status + ",\"code\":\"" + code + "\""), answer);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/unclaimed, 404, not-found",
+    "/q/../unclaimed, 404, not-found",
+    "/ping/../unclaimed, 400, dot-segment"
+  })
+  void aRouteOutsideAllProtocolsIsNotReached(String path, int status, String code)
+      throws IOException {
+    assertProblem(
+        raw("GET " + path + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"), status, code);
+  }
+
+  @Test
+  void theProtocolOfThePathEncodesTheError() throws IOException {
+    String response = raw("PUT /body HTTP/1.1\r\nHost: x\r\nContent-Length: 9999999\r\n\r\n");
+    assertProblem(response, 413, "body-too-large");
+    assertTrue(response.contains("Protocol: /body"), response);
   }
 
   @ParameterizedTest

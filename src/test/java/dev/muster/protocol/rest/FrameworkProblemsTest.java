@@ -54,6 +54,7 @@ class FrameworkProblemsTest {
     "GET /nothing, 404, not-found",
     "GET /q/nothing, 404, not-found",
     "POST /, 404, not-found",
+    "GET /api;a/v1/ping, 404, not-found",
     "TRACE /api/v1/ping, 405, method-not-allowed",
     "GET /%zz, 400, invalid-percent-encoding",
     "GET /q/a%4, 400, invalid-percent-encoding",

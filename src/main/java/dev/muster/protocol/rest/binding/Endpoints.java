@@ -1,19 +1,8 @@
 package dev.muster.protocol.rest.binding;
 
-import dev.muster.protocol.http.HttpCalls;
-import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.HttpResultWriter;
-import dev.muster.protocol.http.ProblemDetails;
-import dev.muster.protocol.http.Query;
 import dev.muster.protocol.http.RequestPath;
-import dev.muster.protocol.rest.Legacy;
-import dev.muster.protocol.rest.Recorder;
 import dev.muster.service.Action;
-import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Inject;
@@ -104,33 +93,12 @@ public class Endpoints {
     return RequestPath.parse(inName ? slash.replaceAll("/") : rawPath);
   }
 
-  /** Returns the 404 or 405 error for a request that matches no endpoint. */
-  public ServiceException unmatched(HttpServerRequest request) {
-    Set<String> allowed = methodsAt(String.valueOf(request.path()));
-    return allowed.isEmpty()
-        ? new ServiceException(
-            ErrorCode.NOT_FOUND, "No such resource. See /q/openapi for the available routes.")
-        : new ServiceException(
-                ErrorCode.METHOD_NOT_ALLOWED, "This resource does not support the request method.")
-            .with("allowed", allowed)
-            .header("Allow", String.join(", ", allowed));
-  }
-
-  /** Returns the response for an error, which is audited here if no service saw the request. */
-  public HttpResult reject(RoutingContext context, ServiceException error) {
-    Recorder.tell(context, error); // LEGACY
-    Call call = HttpCalls.find(context);
-    if (call != null && call.operation() == null && !Legacy.is(context)) {
-      HttpServerRequest request = context.request();
-      Action action =
-          find(request)
-              .map(endpoint -> endpoint.method().getAnnotation(Performs.class))
-              .map(Performs::value)
-              .orElse(method(request).equals("GET") ? Action.READ : Action.UNKNOWN);
-      String query = Query.ifReadable(request.query());
-      call.attributedTo(Query.peek(query, "author", ""), Query.peek(query, "message", ""));
-      HttpResultWriter.holdUntil(context, call.reject(action, error));
-    }
-    return ProblemDetails.result(error);
+  /** Returns the action to audit for a request that did not reach its service. */
+  public Action action(HttpServerRequest request) {
+    boolean read = Set.of("GET", "OPTIONS").contains(method(request));
+    return find(request)
+        .map(endpoint -> endpoint.method().getAnnotation(Performs.class))
+        .map(Performs::value)
+        .orElse(read ? Action.READ : Action.UNKNOWN);
   }
 }

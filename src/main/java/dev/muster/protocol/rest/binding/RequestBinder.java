@@ -30,7 +30,9 @@ public class RequestBinder {
     if (endpoint == null || Legacy.is(context)) {
       return Uni.createFrom().voidItem();
     }
-    bindQuery(endpoint, context);
+    if (!endpoint.method().isAnnotationPresent(AnyQuery.class)) {
+      bindQuery(endpoint, context);
+    }
     bindHeaders(endpoint.headers(), request, context);
     Endpoint.Body body = endpoint.body();
     return body == null

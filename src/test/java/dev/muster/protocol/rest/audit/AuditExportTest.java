@@ -4,17 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.access.Identity;
 import dev.muster.audit.AllJournals;
 import dev.muster.audit.Attempt;
 import dev.muster.audit.Filter;
 import dev.muster.audit.Journal;
 import dev.muster.ledger.LocalLedger;
 import dev.muster.ledger.MemoryPeers;
-import dev.muster.protocol.http.Authenticator;
 import dev.muster.protocol.rest.Http;
+import dev.muster.service.Call;
+import dev.muster.service.Caller;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.ServiceException;
+import dev.muster.service.audit.AuditReader;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -100,10 +103,17 @@ class AuditExportTest {
         .get()
         .handler(
             context -> {
-              context.put(Authenticator.AGAIN, again);
+              Call call =
+                  new Call(null, Caller.at("", ""))
+                      .authenticate(
+                          () -> {
+                            again.run();
+                            return Identity.ANYONE;
+                          });
               Context loop = vertx.getOrCreateContext();
               context.response().closeHandler(closed -> gone.complete(loop));
-              new AuditExport(context, journals, filter, List.of("n1", "n2")).begin();
+              new AuditExport(context, new AuditReader(call, journals, filter, List.of("n1", "n2")))
+                  .begin();
             });
     HttpServer server =
         vertx
@@ -125,12 +135,12 @@ class AuditExportTest {
 
   @Test
   void endsOutOfOrderForWhoMayNotAnyMore() throws Exception {
-    AtomicInteger looks = new AtomicInteger();
+
     try (Socket socket =
         export(
             Filter.ALL,
             () -> {
-              if (looks.incrementAndGet() > 1) {
+              if (asked.get() > 0) {
                 throw new ServiceException(ErrorCode.INVALID_TOKEN, "it was deleted");
               }
             })) {

@@ -1,4 +1,4 @@
-package dev.muster.protocol.rest.cluster;
+package dev.muster.service.cluster;
 
 import dev.muster.codec.SnapshotCodec;
 import dev.muster.core.State;
@@ -11,8 +11,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Digests of whole states, by which nodes are compared. One is made at a time, whoever asks: a
- * state may be large. It is kept for as long as the state stays the same.
+ * Computes digests of the whole state, for comparing nodes. The state may be large, so one
+ * computation runs at a time and its result is cached until the state changes.
  */
 @Singleton
 public class Digests {
@@ -26,10 +26,10 @@ public class Digests {
     this.ledger = ledger;
   }
 
-  /** A state and the SHA-256, in hexadecimal, of how it is written in a snapshot. */
+  /** A state and the hexadecimal SHA-256 of its snapshot encoding. */
   public record Digest(State state, String sha256) {}
 
-  /** The digest of this node's state now, or of a later one. */
+  /** Returns the digest of the current state or a later one. */
   public synchronized CompletableFuture<Digest> newest() {
     Digest known = newest;
     if (known != null && known.state() == ledger.local()) {
@@ -37,17 +37,17 @@ public class Digests {
     }
     CompletableFuture<Digest> waiting = next;
     if (waiting == null) {
-      waiting = running.handle((done, error) -> done).thenApplyAsync(before -> make(), executor);
+      waiting = running.handle((done, error) -> done).thenApplyAsync(before -> compute(), executor);
       next = waiting;
       running = waiting;
     }
-    return waiting.copy(); // one who gives up must not take it from the others
+    return waiting.copy(); // Cancellation must not affect other callers.
   }
 
-  private Digest make() {
+  private Digest compute() {
     State state;
     synchronized (this) {
-      next = null; // who asks from now on may need a later state
+      next = null; // Later callers may need a newer state.
       state = ledger.local();
       Digest known = newest;
       if (known != null && known.state() == state) {

@@ -1,0 +1,52 @@
+package dev.muster.protocol.http;
+
+import dev.muster.access.Address;
+import dev.muster.access.Identity;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.ServiceException;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An API on the HTTP port. {@link RequestGate} finds the beans that implement this interface, and
+ * rejects paths that belong to none of them.
+ */
+public interface HttpProtocol {
+  /** Returns the prefix of the protocol's paths, such as {@code /api/}. The longest match wins. */
+  String basePath();
+
+  /** Returns the largest Content-Length that the request may declare. */
+  default int bodyBytesMax(HttpServerRequest request) {
+    return RequestLimits.BODY_BYTES_MAX;
+  }
+
+  /**
+   * Validates the path and returns the subject of its audit events, or null to use the address of
+   * the service operation.
+   */
+  default @Nullable Address subject(RoutingContext context) {
+    return null;
+  }
+
+  /**
+   * Extracts the request's credentials, usually with {@link Authenticator}. The supplier verifies
+   * them, and runs again whenever the request has waited.
+   */
+  Uni<Supplier<Identity>> credentials(RoutingContext context);
+
+  /** Passes an authenticated request to its handler. */
+  default void dispatch(RoutingContext context) {
+    context.next();
+  }
+
+  /** Returns the error for a request that matches no route. */
+  default ServiceException unmatched(HttpServerRequest request) {
+    return RequestChecks.notFound();
+  }
+
+  /** Encodes an error in the protocol's format. */
+  HttpResult reject(RoutingContext context, ServiceException error);
+}

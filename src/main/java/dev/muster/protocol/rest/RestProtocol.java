@@ -1,0 +1,123 @@
+package dev.muster.protocol.rest;
+
+import dev.muster.access.Address;
+import dev.muster.access.Identity;
+import dev.muster.config.transfer.TransferLimits;
+import dev.muster.protocol.http.Authenticator;
+import dev.muster.protocol.http.Headers;
+import dev.muster.protocol.http.HttpCalls;
+import dev.muster.protocol.http.HttpProtocol;
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.HttpResultWriter;
+import dev.muster.protocol.http.ProblemDetails;
+import dev.muster.protocol.http.Query;
+import dev.muster.protocol.http.RequestPath;
+import dev.muster.protocol.http.SingleSignOn;
+import dev.muster.protocol.rest.binding.Endpoints;
+import dev.muster.service.Call;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.ServiceException;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Connects the REST API to the request gate. */
+@Singleton
+public class RestProtocol implements HttpProtocol {
+  /** The segments of {@code /api/v1}, which audit subjects omit. */
+  private static final int BASE_SEGMENTS = 2;
+
+  private static final Set<String> SIGN_IN_PATHS =
+      Set.of("/api/v1/access/session", SingleSignOn.PATH);
+
+  @Inject Legacy legacy; // LEGACY
+
+  private final Endpoints endpoints;
+  private final Authenticator authenticator;
+
+  RestProtocol(Endpoints endpoints, Authenticator authenticator) {
+    this.endpoints = endpoints;
+    this.authenticator = authenticator;
+  }
+
+  @Override
+  public String basePath() {
+    return "/api/";
+  }
+
+  @Override
+  public int bodyBytesMax(HttpServerRequest request) {
+    return request.path().endsWith("/import")
+        ? TransferLimits.ARCHIVE_BYTES_MAX
+        : RequestLimits.BODY_BYTES_MAX;
+  }
+
+  @Override
+  public Address subject(RoutingContext context) {
+    RequestPath path = endpoints.parse(context.request().path());
+    path.attachTo(context);
+    legacy.begin(context); // LEGACY
+    List<String> segments = path.segments();
+    return new Address(segments.subList(Math.min(BASE_SEGMENTS, segments.size()), segments.size()));
+  }
+
+  @Override
+  public Uni<Supplier<Identity>> credentials(RoutingContext context) {
+    HttpServerRequest request = context.request();
+    return request.method() == HttpMethod.OPTIONS || SIGN_IN_PATHS.contains(request.path())
+        ? authenticator.unauthenticated(context)
+        : authenticator.credentials(context);
+  }
+
+  @Override
+  public void dispatch(RoutingContext context) {
+    legacy.admit(context); // LEGACY
+    if (context.request().method() != HttpMethod.OPTIONS) {
+      Headers.setAcceptAside(context);
+      context.next();
+      return;
+    }
+    // JAX-RS would list the methods of the whole resource class.
+    Set<String> allowed = endpoints.methodsAt(context.request().path());
+    if (allowed.isEmpty()) {
+      throw unmatched(context.request());
+    }
+    HttpResultWriter.write(
+        context, HttpResult.of(204).withHeader("Allow", String.join(", ", allowed)));
+  }
+
+  @Override
+  public ServiceException unmatched(HttpServerRequest request) {
+    Set<String> allowed = endpoints.methodsAt(request.path());
+    return allowed.isEmpty()
+        ? HttpProtocol.super.unmatched(request)
+        : new ServiceException(
+                ErrorCode.METHOD_NOT_ALLOWED, "This resource does not support the request method.")
+            .with("allowed", allowed)
+            .header("Allow", String.join(", ", allowed));
+  }
+
+  /** Encodes the error as problem details, and audits it if no service saw the request. */
+  @Override
+  public HttpResult reject(RoutingContext context, ServiceException error) {
+    Recorder.tell(context, error); // LEGACY
+    Call call = HttpCalls.find(context);
+    call = Legacy.is(context) ? null : call; // LEGACY
+    if (call != null && call.operation() == null) {
+      String query = Query.ifReadable(context.request().query());
+      call.attributedTo(Query.peek(query, "author", ""), Query.peek(query, "message", ""));
+      HttpResultWriter.holdUntil(context, call.reject(endpoints.action(context.request()), error));
+    }
+    if (error.status() == 401) {
+      authenticator.addChallenge(error);
+    }
+    return ProblemDetails.result(error);
+  }
+}

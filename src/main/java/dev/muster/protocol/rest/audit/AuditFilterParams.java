@@ -1,0 +1,96 @@
+package dev.muster.protocol.rest.audit;
+
+import static dev.muster.protocol.rest.binding.CurrentRequest.context;
+
+import dev.muster.access.Identity;
+import dev.muster.audit.AuditLimits;
+import dev.muster.audit.Filter;
+import dev.muster.audit.Outcome;
+import dev.muster.protocol.http.Query;
+import dev.muster.protocol.rest.binding.RequestBinder;
+import dev.muster.service.ServiceException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.jboss.resteasy.reactive.RestQuery;
+import org.jspecify.annotations.Nullable;
+
+/** The parameters that select audit records. An empty value matches everything. */
+public record AuditFilterParams(
+    @Parameter(description = "The name of a token, user, certificate or single sign-on identity")
+        @RestQuery
+        @Nullable String who,
+    @Parameter(
+            description = "The kind of identity. A token and a user can have the same name",
+            schema =
+                @Schema(
+                    type = SchemaType.STRING,
+                    enumeration = {"token", "user", "certificate", "single-sign-on"}))
+        @RestQuery
+        @Nullable String kind,
+    @Parameter(description = "The author given by the caller") @RestQuery @Nullable String author,
+    @Parameter(description = "The caller's address") @RestQuery @Nullable String from,
+    @Parameter(description = "An action such as `config.put`, or a category such as `config`")
+        @RestQuery
+        @Nullable String action,
+    @Parameter(description = "A resource such as `namespaces/shop`, including everything under it")
+        @RestQuery
+        @Nullable String subject,
+    @Parameter(
+            description = "The result of the action",
+            schema =
+                @Schema(
+                    type = SchemaType.STRING,
+                    enumeration = {"done", "refused", "failed", "unknown"}))
+        @RestQuery
+        @Nullable String outcome,
+    @Parameter(description = "The start of the time range, for example `2027-01-31T08:00:00Z`")
+        @RestQuery
+        @Nullable String since,
+    @Parameter(description = "The end of the time range") @RestQuery @Nullable String until) {
+  private static final List<String> KINDS =
+      Stream.of(Identity.Kind.values())
+          .filter(kind -> kind != Identity.Kind.ANYONE)
+          .map(Identity.Kind::text)
+          .toList();
+  private static final List<String> OUTCOMES =
+      Stream.of(Outcome.values()).map(Outcome::text).toList();
+
+  Filter toFilter() {
+    Map<String, String> fields = new TreeMap<>();
+    add(fields, Filter.WHO, who);
+    add(fields, Filter.KIND, oneOf(KINDS, Filter.KIND, kind));
+    add(fields, Filter.AUTHOR, author);
+    add(fields, Filter.FROM, from);
+    add(fields, Filter.ACTION, action);
+    add(fields, Filter.SUBJECT, subject == null ? null : subject.replaceFirst("^/", ""));
+    add(fields, Filter.OUTCOME, oneOf(OUTCOMES, Filter.OUTCOME, outcome));
+    Query query = RequestBinder.query(context());
+    return new Filter(
+        since == null || since.isEmpty() ? 0 : query.millis("since"),
+        until == null || until.isEmpty() ? Long.MAX_VALUE : query.millis("until"),
+        fields);
+  }
+
+  private static void add(Map<String, String> fields, String name, @Nullable String value) {
+    if (value == null || value.isEmpty()) {
+      return;
+    }
+    if (value.length() > AuditLimits.TEXT_CHARS_MAX) {
+      throw ServiceException.invalidParameter(
+          name, "must be at most " + AuditLimits.TEXT_CHARS_MAX + " characters");
+    }
+    fields.put(name, value);
+  }
+
+  private static @Nullable String oneOf(List<String> allowed, String name, @Nullable String value) {
+    if (value != null && !value.isEmpty() && !allowed.contains(value)) {
+      throw ServiceException.invalidParameter(name, "must be one of " + allowed);
+    }
+    return value;
+  }
+}

@@ -1,0 +1,12 @@
+package dev.muster.service.access;
+
+import dev.muster.access.Grant;
+import dev.muster.access.Verb;
+import java.util.List;
+
+/** Verbs that are granted on an address and everything below it. */
+public record GrantInfo(List<String> verbs, String on) {
+  static GrantInfo of(Grant grant) {
+    return new GrantInfo(grant.verbs().stream().map(Verb::text).toList(), grant.on().toString());
+  }
+}

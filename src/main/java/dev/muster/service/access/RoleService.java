@@ -1,0 +1,117 @@
+package dev.muster.service.access;
+
+import static dev.muster.service.access.AccessService.ACCESS;
+
+import dev.muster.access.Grant;
+import dev.muster.access.Holder;
+import dev.muster.access.Role;
+import dev.muster.access.Roles;
+import dev.muster.config.Precondition;
+import dev.muster.core.State;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.Deleted;
+import dev.muster.service.Versioned;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.ReadOptions;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Manages roles. */
+@Singleton
+public class RoleService {
+  private static final String SUBJECT = "access/roles/";
+
+  /** Any single grant fits, and two facts fit into a node's attributes. */
+  private static final int FACT_CHARS_MAX = 1_200;
+
+  private final Roles roles;
+  private final BlockingQueries queries;
+
+  RoleService(Roles roles, BlockingQueries queries) {
+    this.roles = roles;
+    this.queries = queries;
+  }
+
+  /** A role. The revision of a built-in role is 0. */
+  public record RoleInfo(
+      String name,
+      String description,
+      List<GrantInfo> grants,
+      List<String> holders,
+      boolean builtIn,
+      long revision) {}
+
+  public record RoleList(List<RoleInfo> roles) {}
+
+  public Uni<Versioned<RoleList>> list(Call call, ReadOptions options) {
+    Function<State, RoleList> all =
+        state -> new RoleList(Roles.all(state).stream().map(role -> info(role, state)).toList());
+    return call.perform(Action.ADMIN_READ, ACCESS).run(() -> queries.read(call, options, all));
+  }
+
+  public Uni<Versioned<RoleInfo>> get(Call call, String name, ReadOptions options) {
+    return call.perform(Action.ADMIN_READ, ACCESS)
+        .run(() -> queries.read(call, options, state -> info(Roles.get(state, name), state)))
+        .map(role -> role.withVersion(role.get().revision()));
+  }
+
+  public Uni<Versioned<RoleInfo>> put(Call call, Role role, Precondition precondition) {
+    Map<String, String> facts =
+        Map.of(
+            "grants",
+            abbreviate(role.grants().stream().map(Grant::line).toList()),
+            "holders",
+            abbreviate(holders(role)));
+    return call.perform(Action.ROLE_PUT, ACCESS)
+        .submit(
+            () ->
+                roles.put(
+                    role, precondition, call.act(Action.ROLE_PUT, SUBJECT + role.name(), facts)),
+            written ->
+                Versioned.at(written.revision(), info(role, written.revision()))
+                    .withVersion(written.revision())
+                    .createdIf(written.created()));
+  }
+
+  public Uni<Versioned<Deleted>> delete(Call call, String name, Precondition precondition) {
+    return call.perform(Action.ROLE_DELETE, ACCESS)
+        .submit(
+            () ->
+                roles.delete(
+                    name, precondition, call.act(Action.ROLE_DELETE, SUBJECT + name, Map.of())),
+            revision -> Deleted.at(revision, name));
+  }
+
+  private static RoleInfo info(Role role, State state) {
+    return info(role, Roles.revision(state, role));
+  }
+
+  private static RoleInfo info(Role role, long revision) {
+    return new RoleInfo(
+        role.name(),
+        role.description(),
+        role.grants().stream().map(GrantInfo::of).toList(),
+        holders(role),
+        Role.BUILT_IN.contains(role),
+        revision);
+  }
+
+  private static List<String> holders(Role role) {
+    return role.holders().stream().map(Holder::toString).toList();
+  }
+
+  private static String abbreviate(List<String> entries) {
+    StringBuilder text = new StringBuilder();
+    for (String entry : entries) {
+      if (text.length() + entry.length() > FACT_CHARS_MAX) {
+        return text + "...";
+      }
+      text.append(text.isEmpty() ? "" : "; ").append(entry);
+    }
+    return text.toString();
+  }
+}

@@ -1,0 +1,130 @@
+package dev.muster.service.access;
+
+import dev.muster.access.Holder;
+import dev.muster.access.Identity;
+import dev.muster.access.SignIns;
+import dev.muster.audit.Act;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.Caller;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.access.AccessService.CallerInfo;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Signs people in and out. A sign-in starts unauthenticated and gives its call the proven identity.
+ */
+@Singleton
+public class SignInService {
+  private final SignIns signIns;
+  private final AuthenticationService authentication;
+  private final AccessService access;
+
+  SignInService(SignIns signIns, AuthenticationService authentication, AccessService access) {
+    this.signIns = signIns;
+    this.authentication = authentication;
+    this.access = access;
+  }
+
+  /**
+   * A successful sign-in.
+   *
+   * @param secret the credential for later requests
+   * @param device exempts this device from delays that other clients' wrong passwords cause
+   */
+  public record SignedIn(CallerInfo caller, String secret, @Nullable String device) {
+    @Override
+    public String toString() {
+      return "SignedIn[" + caller.name() + "]";
+    }
+  }
+
+  public Uni<Versioned<SignedIn>> withToken(Call call, String token) {
+    return call.perform(Action.SIGN_IN)
+        .run(
+            () -> {
+              call.authenticate(() -> authentication.bySecret(token));
+              return Uni.createFrom()
+                  .item(Versioned.of(new SignedIn(access.describe(call), token, null)));
+            });
+  }
+
+  public Uni<Versioned<SignedIn>> withPassword(
+      Call call, String name, String password, @Nullable String device) {
+    return call.perform(Action.SIGN_IN)
+        .submit(
+            () -> {
+              // An unknown name is not audited: it may be a password typed into the wrong field.
+              if (signIns.knows(name)) {
+                call.act(Action.SIGN_IN, "access/session", Map.of("user", name));
+              }
+              return signIns.signIn(attempt(call, name, password, device));
+            },
+            result -> signedIn(call, result));
+  }
+
+  /**
+   * Runs one step of an exchange with the identity provider.
+   *
+   * @param verifiedNames returns the person's names after the last step, and none before
+   */
+  public <T> Uni<Versioned<T>> withProvider(
+      Call call, Supplier<Uni<T>> step, Function<T, List<Holder>> verifiedNames) {
+    return call.perform(Action.SIGN_ON)
+        .run(() -> step.get().map(Versioned::of))
+        .flatMap(
+            result -> {
+              List<Holder> names = verifiedNames.apply(result.get());
+              Uni<Versioned<T>> done = Uni.createFrom().item(result);
+              return names.isEmpty()
+                  ? done
+                  : call.authenticate(() -> authentication.bySingleSignOn(names))
+                      .perform(Action.SIGN_IN)
+                      .run(() -> done);
+            });
+  }
+
+  /** Changes the caller's password, and replaces all their sessions with a new one. */
+  public Uni<Versioned<SignedIn>> changePassword(
+      Call call, String oldPassword, String newPassword, @Nullable String device) {
+    Identity who = call.caller().identity();
+    return call.perform(Action.USER_PASSWORD)
+        .submit(
+            () -> {
+              if (who.kind() != Identity.Kind.USER) {
+                throw new ServiceException(
+                    ErrorCode.NO_PASSWORD,
+                    "You must be signed in with a username and password to change your password.");
+              }
+              Act act = call.act(Action.USER_PASSWORD, UserService.SUBJECT + who.name(), Map.of());
+              return signIns.changePassword(
+                  attempt(call, who.name(), oldPassword, device), newPassword, act);
+            },
+            result -> signedIn(call, result));
+  }
+
+  /** Ends the session with this secret, if there is one. */
+  public Uni<Versioned<CallerInfo>> signOut(Call call, String secret) {
+    return call.perform(Action.SIGN_OUT)
+        .submit(() -> signIns.signOut(secret), ended -> Versioned.of(access.describe(call)));
+  }
+
+  private static SignIns.Attempt attempt(
+      Call call, String name, String password, @Nullable String device) {
+    return new SignIns.Attempt(name, password, Caller.network(call.caller().address()), device);
+  }
+
+  private Versioned<SignedIn> signedIn(Call call, SignIns.SignedIn result) {
+    call.authenticate(result::who);
+    return Versioned.at(
+        result.revision(), new SignedIn(access.describe(call), result.secret(), result.browser()));
+  }
+}

@@ -1,0 +1,94 @@
+package dev.muster.service.access;
+
+import static dev.muster.service.access.AccessService.ACCESS;
+
+import dev.muster.access.Token;
+import dev.muster.access.Tokens;
+import dev.muster.core.State;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.Cursor;
+import dev.muster.service.Deleted;
+import dev.muster.service.Versioned;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.ReadOptions;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Manages API tokens. */
+@Singleton
+public class TokenService {
+  private static final String SUBJECT = "access/tokens/";
+
+  private final Tokens tokens;
+  private final BlockingQueries queries;
+
+  TokenService(Tokens tokens, BlockingQueries queries) {
+    this.tokens = tokens;
+    this.queries = queries;
+  }
+
+  /** A token without its secret. {@code lastUsed} is accurate to an hour. */
+  public record TokenInfo(
+      String name,
+      List<String> roles,
+      String created,
+      String createdBy,
+      @Nullable String expires,
+      @Nullable String lastUsed) {}
+
+  public record TokenPage(List<TokenInfo> tokens, @Nullable String next) {}
+
+  /** A new token with its secret, which cannot be read again. */
+  public record NewToken(String name, String token, long revision) {}
+
+  public Uni<Versioned<TokenPage>> list(Call call, Cursor cursor, ReadOptions options) {
+    return call.perform(Action.ADMIN_READ, ACCESS)
+        .run(() -> queries.read(call, options, state -> page(state, cursor)));
+  }
+
+  public Uni<Versioned<NewToken>> create(Call call, Tokens.Wish spec) {
+    Map<String, String> facts = Map.of("roles", String.join(",", spec.roles()));
+    return call.perform(Action.TOKEN_CREATE, ACCESS)
+        .submit(
+            () -> tokens.create(spec, call.act(Action.TOKEN_CREATE, SUBJECT + spec.name(), facts)),
+            created -> {
+              call.markSecretRevealed();
+              var token = new NewToken(spec.name(), created.text(), created.revision());
+              return Versioned.at(created.revision(), token).createdIf(true);
+            });
+  }
+
+  public Uni<Versioned<Deleted>> delete(Call call, String name) {
+    return call.perform(Action.TOKEN_DELETE, ACCESS)
+        .submit(
+            () -> tokens.delete(name, call.act(Action.TOKEN_DELETE, SUBJECT + name, Map.of())),
+            revision -> Deleted.at(revision, name));
+  }
+
+  private static TokenPage page(State state, Cursor cursor) {
+    int limit = cursor.limit();
+    List<Token> found = Tokens.page(state, cursor.after(), limit + 1);
+    return new TokenPage(
+        found.stream().limit(limit).map(TokenService::info).toList(),
+        cursor.next(found, limit, Token::name));
+  }
+
+  private static TokenInfo info(Token token) {
+    return new TokenInfo(
+        token.name(),
+        token.roles(),
+        Instant.ofEpochMilli(token.createdMillis()).toString(),
+        token.createdBy(),
+        timestamp(token.expiresMillis()),
+        timestamp(token.lastUsedMillis()));
+  }
+
+  static @Nullable String timestamp(@Nullable Long millis) {
+    return millis == null ? null : Instant.ofEpochMilli(millis).toString();
+  }
+}

@@ -1,0 +1,203 @@
+package dev.muster.service.cluster;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.muster.access.Address;
+import dev.muster.core.State;
+import dev.muster.ledger.ClusterNodes;
+import dev.muster.ledger.Disk;
+import dev.muster.ledger.Ledger;
+import dev.muster.ledger.NodeFigures;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.Versioned;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.ReadOptions;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** Reports the status of the cluster and its nodes. */
+@Singleton
+public class ClusterService {
+  static final Address CLUSTER = Address.of("cluster");
+
+  private final Ledger ledger;
+  private final BlockingQueries queries;
+  private final Digests digests;
+  private final ClusterNodes nodes;
+  private final String version;
+
+  ClusterService(
+      Ledger ledger,
+      BlockingQueries queries,
+      Digests digests,
+      ClusterNodes nodes,
+      @ConfigProperty(name = "quarkus.application.version") String version) {
+    this.ledger = ledger;
+    this.queries = queries;
+    this.digests = digests;
+    this.nodes = nodes;
+    this.version = version;
+  }
+
+  public record Pong(boolean pong) {}
+
+  /** The cluster as this node sees it. */
+  public record ClusterStatus(
+      String node,
+      String version,
+      @Schema(description = "The start time of this node's process") long startedMillis,
+      boolean ready,
+      @Schema(description = "Null if no leader is known", required = true, nullable = true)
+          @JsonInclude
+          @Nullable String leader,
+      long term,
+      long revision,
+      long commitPosition,
+      long appliedPosition,
+      long logBytes,
+      long snapshotBytes,
+      long nodes,
+      long sessions,
+      long dataBytes,
+      long dataBudgetBytes,
+      @Schema(description = "The size of this node's data disk") @Nullable Long diskBytes,
+      @Nullable Long diskFreeBytes,
+      @Schema(description = "The number of members required for a quorum") long quorum,
+      @Schema(description = "The number of reachable members that can fail without losing quorum")
+          long failuresTolerated,
+      List<ClusterMember> members) {}
+
+  public record ClusterMember(String name, boolean leader, boolean reachable, @Nullable Long lag) {}
+
+  public record ClusterMemberList(List<ClusterMember> members) {}
+
+  public record ClusterDigest(
+      String node, long applied, long revision, String chain, String sha256) {}
+
+  public record NodeDigest(long applied, String sha256) {}
+
+  /**
+   * A node's own report.
+   *
+   * @param lag committed log entries that it has not applied, or null if the leader did not respond
+   */
+  public record ClusterNode(
+      String name,
+      String version,
+      long startedMillis,
+      boolean ready,
+      long appliedPosition,
+      @Nullable Long lag,
+      long logBytes,
+      long snapshotBytes,
+      @Nullable Long diskBytes,
+      @Nullable Long diskFreeBytes,
+      @Nullable NodeDigest digest) {}
+
+  public record ClusterNodeList(List<ClusterNode> nodes, Set<String> silentNodes) {}
+
+  /** Succeeds for a caller with any permission, even without a quorum. */
+  public Uni<Versioned<Pong>> ping(Call call) {
+    return call.perform(Action.BROWSE, Address.ALL)
+        .run(() -> Uni.createFrom().item(Versioned.of(new Pong(true))));
+  }
+
+  public Uni<Versioned<ClusterStatus>> status(Call call, ReadOptions options) {
+    return call.perform(Action.READ, CLUSTER)
+        .run(() -> queries.read(call, options, this::statusAt));
+  }
+
+  public Uni<Versioned<ClusterMemberList>> members(Call call) {
+    return status(call, ReadOptions.LOCAL)
+        .map(result -> result.map(status -> new ClusterMemberList(status.members())));
+  }
+
+  public Uni<Versioned<ClusterDigest>> digest(Call call, ReadOptions options) {
+    return call.perform(Action.READ, CLUSTER)
+        .run(
+            () ->
+                queries
+                    .state(call, options)
+                    .chain(() -> Uni.createFrom().completionStage(digests::newest))
+                    .map(this::describe));
+  }
+
+  /** Asks every node for its status. */
+  public Uni<Versioned<ClusterNodeList>> nodes(Call call, boolean withDigest) {
+    return call.perform(Action.READ, CLUSTER)
+        .submit(
+            () -> nodes.ask(withDigest),
+            found -> {
+              List<ClusterNode> all = new ArrayList<>();
+              found
+                  .byNode()
+                  .forEach((name, node) -> all.add(describe(name, node, found.lag(node))));
+              return Versioned.at(
+                  ledger.local().revision(), new ClusterNodeList(all, found.silent()));
+            });
+  }
+
+  private ClusterStatus statusAt(State state) {
+    var raft = ledger.status();
+    Disk disk = ledger.disk();
+    List<ClusterMember> members = new ArrayList<>();
+    for (var member : raft.members()) {
+      boolean leader = member.name().equals(raft.leader());
+      members.add(new ClusterMember(member.name(), leader, member.reachable(), member.lag()));
+    }
+    return new ClusterStatus(
+        raft.node(),
+        version,
+        ManagementFactory.getRuntimeMXBean().getStartTime(),
+        raft.ready(),
+        raft.leader(),
+        raft.term(),
+        state.revision(),
+        raft.commitPosition(),
+        raft.appliedPosition(),
+        raft.logBytes(),
+        raft.snapshotBytes(),
+        state.tree().root().subtreeNodes(),
+        state.sessions().size(),
+        state.tree().root().subtreeBytes(),
+        state.settings().dataBudgetBytes(),
+        disk == null ? null : disk.bytes(),
+        disk == null ? null : disk.freeBytes(),
+        raft.quorum(),
+        raft.failuresTolerated(),
+        members);
+  }
+
+  private Versioned<ClusterDigest> describe(Digests.Digest digest) {
+    State state = digest.state();
+    String chain = "%016x".formatted(state.chain());
+    return Versioned.at(
+        state.revision(),
+        new ClusterDigest(
+            ledger.status().node(), state.applied(), state.revision(), chain, digest.sha256()));
+  }
+
+  private static ClusterNode describe(String name, NodeFigures node, @Nullable Long lag) {
+    Disk disk = node.disk();
+    NodeFigures.Digest digest = node.digest();
+    return new ClusterNode(
+        name,
+        node.version(),
+        node.startedMillis(),
+        node.ready(),
+        node.appliedPosition(),
+        lag,
+        node.logBytes(),
+        node.snapshotBytes(),
+        disk == null ? null : disk.bytes(),
+        disk == null ? null : disk.freeBytes(),
+        digest == null ? null : new NodeDigest(digest.applied(), digest.sha256()));
+  }
+}
