@@ -1,5 +1,6 @@
 package dev.muster.boot;
 
+import dev.muster.raft.DataDirectory;
 import dev.muster.raft.RaftConfig;
 import dev.muster.raft.tls.MemberFiles;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ final class ClusterMembers {
     }
     String self = config.node().name();
     String text = config.cluster().members().orElse("").trim();
-    Path directory = config.data().dir().resolve("raft");
+    Path directory = DataDirectory.raft(config.data().dir());
     if (text.isEmpty()) {
       return new RaftConfig(
           config.cluster().name(),

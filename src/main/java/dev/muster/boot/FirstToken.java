@@ -7,6 +7,7 @@ import dev.muster.access.Tokens;
 import dev.muster.audit.Attempt;
 import dev.muster.audit.Journal;
 import dev.muster.ledger.UnavailableException;
+import dev.muster.raft.DataDirectory;
 import dev.muster.raft.SmallFile;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;

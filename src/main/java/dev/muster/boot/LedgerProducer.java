@@ -21,6 +21,7 @@ import dev.muster.ledger.Ledger;
 import dev.muster.ledger.LedgerListener;
 import dev.muster.ledger.Peers;
 import dev.muster.observe.LeaseMeters;
+import dev.muster.raft.DataDirectory;
 import dev.muster.raft.RaftConfig;
 import dev.muster.raft.RaftLedger;
 import dev.muster.raft.log.LogOptions;

@@ -35,6 +35,8 @@ public interface MusterConfig {
 
   Audit audit();
 
+  Backup backup();
+
   Secrets secrets();
 
   Insecure insecure();
@@ -154,6 +156,20 @@ public interface MusterConfig {
     /** Of all records together; at least 16 MiB. */
     @WithDefault("1073741824")
     long bytes();
+  }
+
+  /** Scheduled backups. */
+  interface Backup {
+    /** The directory that this node saves backups to. Setting it enables the schedule. */
+    Optional<Path> dir();
+
+    /** The time between backups. */
+    @WithDefault("1h")
+    Duration interval();
+
+    /** How many of this node's backups to retain. */
+    @WithDefault("24")
+    int keep();
   }
 
   /** What nobody should want by accident. */

@@ -45,6 +45,15 @@ public final class SnapshotCodec {
    * @throws IOException if the stream fails
    */
   public static State read(InputStream in) throws IOException {
+    State state = readEmbedded(in);
+    if (in.read() != -1) {
+      throw new UnreadableException(SOURCE + " is damaged: unexpected trailing bytes");
+    }
+    return state;
+  }
+
+  /** Like {@link #read}, but leaves whatever follows the snapshot in the stream. */
+  public static State readEmbedded(InputStream in) throws IOException {
     if (!Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)) {
       throw new UnreadableException(SOURCE + " does not start with a Muster snapshot header");
     }
@@ -57,16 +66,11 @@ public final class SnapshotCodec {
       throw header.unknown("format", format);
     }
     header.end();
-    State state;
     try {
-      state = new SnapshotReader(blocks, format, writer).read();
+      return new SnapshotReader(blocks, format, writer).read();
     } catch (IllegalArgumentException refused) {
       throw header.damaged(String.valueOf(refused.getMessage()), refused);
     }
-    if (in.read() != -1) {
-      throw new UnreadableException(SOURCE + " is damaged: unexpected trailing bytes");
-    }
-    return state;
   }
 
   /**

@@ -35,6 +35,21 @@ public record Stat(
         revision, timeMillis, revision, timeMillis, revision, timeMillis, revision, 0, 0, 0, life);
   }
 
+  Stat recreated(long revision) {
+    return new Stat(
+        revision,
+        createdMillis,
+        revision,
+        modifiedMillis,
+        revision,
+        childrenMillis,
+        revision,
+        version,
+        attributesVersion,
+        childrenCreated,
+        life);
+  }
+
   Stat dataSet(long revision, long timeMillis) {
     return modified(revision, timeMillis, version + 1, attributesVersion);
   }

@@ -86,6 +86,35 @@ public record State(
         events);
   }
 
+  /**
+   * Returns the first state of a cluster that is restored from this one. Nodes keep their
+   * revisions, which still identify the same content. All sessions end, because their locks may
+   * have been granted to others since.
+   *
+   * @param firstRevision higher than any revision issued so far
+   */
+  public State restoredAt(long position, long firstRevision) {
+    Draft draft = new Draft(changed(firstRevision - 1, tree, sessions, settings));
+    sessions.keySet().forEach(draft::closeSession);
+    Node root = draft.tree().root();
+    Node marked =
+        root.withContent(root.data(), root.attributes(), root.stat().recreated(firstRevision));
+    return new State(
+        position,
+        firstRevision,
+        timeMillis,
+        new Tree(marked, draft.tree().perishable()),
+        TreePMap.empty(),
+        TreePMap.empty(),
+        settings,
+        chain);
+  }
+
+  /** Returns the first revision after the latest restore from a backup, or 0 if there was none. */
+  public long restoredRevision() {
+    return tree.root().stat().createdRevision();
+  }
+
   State changed(
       long newRevision, Tree newTree, PSortedMap<Long, Session> newSessions, Settings newSettings) {
     return new State(

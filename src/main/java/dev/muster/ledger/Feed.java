@@ -24,7 +24,7 @@ public interface Feed {
 
       @Override
       public boolean isCurrent(State state, long revision) {
-        return scope.lastTouched(state, path) <= revision;
+        return scope.isCurrent(state, path, revision);
       }
     };
   }

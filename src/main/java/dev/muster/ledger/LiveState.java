@@ -137,7 +137,7 @@ public final class LiveState implements AutoCloseable {
     State now = state;
     // Nothing in (after, now]: so that is the same question as "after now", which needs no search
     // through the history and has an answer even if the history does not go back that far.
-    long from = scope.lastTouched(now, path) <= after ? Math.max(after, now.revision()) : after;
+    long from = scope.isCurrent(now, path, after) ? Math.max(after, now.revision()) : after;
     return log.changes(scope, path, from);
   }
 

@@ -37,6 +37,11 @@ public final class SmallFile {
       }
       channel.force(true);
     }
+    rename(staged, file);
+  }
+
+  /** Renames a file or directory atomically and durably. */
+  public static void rename(Path staged, Path file) throws IOException {
     Files.move(staged, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     try (FileChannel parent =
         FileChannel.open(file.toAbsolutePath().getParent(), StandardOpenOption.READ)) {

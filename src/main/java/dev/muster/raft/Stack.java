@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * #channel()} a receiver, {@link #connect()}, {@link #close()}.
  */
 public final class Stack implements AutoCloseable {
+  static final String LOG_DIRECTORY = "log";
+
   private static final Logger LOG = Logger.getLogger(Stack.class);
 
   /** How long a close waits for a follower to have everything. */
@@ -76,10 +78,18 @@ public final class Stack implements AutoCloseable {
       throws Exception {
     RenewedCredentials credentials =
         config.tls() == null ? null : RenewedCredentials.of(config.tls());
-    Path logDirectory = config.directory().resolve("log");
+    Path logDirectory = config.directory().resolve(LOG_DIRECTORY);
+    if (Fingerprint.isCopy(config.directory())) {
+      Abstention.begin(config.directory());
+      LOG.warnf(
+          "%s: %s is a copy and may be outdated. This member does not vote until it has caught up"
+              + " or all members are running. See docs/backup.md.",
+          config.raftId(), config.directory());
+    }
     Abstention abstention = Abstention.in(config.directory(), logDirectory);
     DurableLog log = DurableLog.open(logDirectory, options.withHalt(halt));
     try {
+      Fingerprint.renew(config.directory());
       JChannel channel = new JChannel(stackOf(config)).name(config.raftId());
       GuardedRaft raft = channel.getProtocolStack().findProtocol(GuardedRaft.class);
       raft.machine(machine).halt(halt).listener(listener).abstention(abstention);

@@ -104,6 +104,8 @@ public enum Action {
   TOKEN_DELETE("token.delete", Verb.ADMIN, Audit.ALWAYS),
   USER_PUT("user.put", Verb.ADMIN, Audit.ALWAYS),
   USER_DELETE("user.delete", Verb.ADMIN, Audit.ALWAYS),
+  BACKUP_SAVE("backup.save", Verb.ADMIN, Audit.ALWAYS),
+  NAMESPACE_RESTORE("namespace.restore", Verb.ADMIN, Audit.ALWAYS),
   SETTINGS_PUT("settings.put", Verb.ADMIN, Audit.ALWAYS),
   USER_PASSWORD("user.password", null, Audit.ALWAYS),
   SIGN_IN("sign-in", null, Audit.ALWAYS),

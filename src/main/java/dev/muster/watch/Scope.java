@@ -24,6 +24,15 @@ public enum Scope {
   }
 
   /**
+   * Returns whether a watcher at this revision has missed nothing. A watcher from before a restore
+   * may have seen changes that the restore took back, of which the tree has no trace.
+   */
+  public boolean isCurrent(State state, Path path, long revision) {
+    long touched = lastTouched(state, path);
+    return revision < state.restoredRevision() ? touched == revision : touched <= revision;
+  }
+
+  /**
    * No change that a watcher of the path wants is newer than this, as the tree remembers it. That
    * change may be older: of some things the tree knows only that something near them changed.
    */

@@ -138,6 +138,11 @@ class ClusterMembersTest {
     }
 
     @Override
+    public Backup backup() {
+      throw new AssertionError("members have nothing to do with the backup trail");
+    }
+
+    @Override
     public Secrets secrets() {
       throw new AssertionError("members have nothing to do with secrets");
     }

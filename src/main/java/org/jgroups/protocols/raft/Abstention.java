@@ -58,10 +58,10 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p><b>What does not hold.</b> As in any Raft, losing the disks of a majority loses what they had.
- * A directory that was put back from an older copy has forgotten too, but looks like one that has
- * not: empty it instead. And while a member abstains and another one is down, three members elect
- * nobody (a leader that is there goes on). When others are lost for ever, empty members in their
- * places make the members complete again, and the best log that is left is elected.
+ * A directory that was put back from an older copy has forgotten too, and abstains only if the copy
+ * is detected. And while a member abstains and another one is down, three members elect nobody (a
+ * leader that is there goes on). When others are lost for ever, empty members in their places make
+ * the members complete again, and the best log that is left is elected.
  *
  * <p>A whole new cluster is the same rule, not an exception: everybody abstains, so the first
  * election needs all members; from then on a majority suffices. A majority of empty members cannot
@@ -103,9 +103,15 @@ public final class Abstention {
         }
       }
     }
-    FileChannel.open(marker, StandardOpenOption.CREATE, StandardOpenOption.WRITE).close();
-    force(directory);
+    begin(directory);
     return new Abstention(marker, true);
+  }
+
+  /** Makes the directory's member abstain from its next start, even if it has a log. */
+  public static void begin(Path directory) throws IOException {
+    FileChannel.open(directory.resolve(MARKER), StandardOpenOption.CREATE, StandardOpenOption.WRITE)
+        .close();
+    force(directory);
   }
 
   /** Without a file, for logs without a directory. */

@@ -11,10 +11,12 @@ import org.jspecify.annotations.NullMarked;
 final class Dispatcher {
   private final GuardedRaft raft;
   private final SnapshotReceiver receiver;
+  private final Lineage lineage;
 
   Dispatcher(GuardedRaft raft, SnapshotReceiver receiver) {
     this.raft = raft;
     this.receiver = receiver;
+    this.lineage = new Lineage(raft);
   }
 
   /**
@@ -24,7 +26,10 @@ final class Dispatcher {
   void receive(Message message, RaftHeader header) {
     Address from = message.src();
     String member = from == null ? null : raft.memberId(from);
-    if (from == null || member == null || !raft.membership().heard(from, member)) {
+    if (from == null
+        || member == null
+        || !lineage.admits(from, member, header)
+        || !raft.membership().heard(from, member)) {
       return;
     }
     if (header instanceof RaftSignal signal && handleOfAnyTerm(from, member, signal)) {

@@ -93,6 +93,13 @@ final class Recovery {
     return Objects.requireNonNull(abstention).abstaining();
   }
 
+  /** Discards the terms heard so far, which came from another {@link Lineage}. */
+  void forgetTerms() {
+    told.clear();
+    toldAbstaining.clear();
+    oriented = false;
+  }
+
   /** A member says in which term it is. What it says is younger than this member's former lives. */
   void heardTerm(String member, long term, boolean abstains) {
     if (oriented || !isAbstaining()) {

@@ -1,4 +1,4 @@
-package dev.muster.boot;
+package dev.muster.raft;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -6,23 +6,28 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** Where a node keeps everything: also what is secret, or was said to be for some alone. */
-final class DataDirectory {
+/** A node's data directory, which holds credentials and must stay private. */
+public final class DataDirectory {
   private DataDirectory() {}
 
-  /** Creates it for its owner alone. One that is there stays as it is. */
-  static void create(Path directory) throws IOException {
+  /** Returns the subdirectory with the replicated data. */
+  public static Path raft(Path dataDirectory) {
+    return dataDirectory.resolve("raft");
+  }
+
+  /** Creates a directory that only its owner can access. An existing one is left unchanged. */
+  public static void create(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       Files.createDirectories(directory, ownerOnly(directory, "rwx------"));
     }
   }
 
   /**
-   * For what is created in a place; none where there are no such permissions.
+   * Returns the attributes for a new file, or none if the file system lacks POSIX permissions.
    *
    * @param permissions such as {@code rw-------}
    */
-  static FileAttribute<?>[] ownerOnly(Path place, String permissions) {
+  public static FileAttribute<?>[] ownerOnly(Path place, String permissions) {
     return place.getFileSystem().supportedFileAttributeViews().contains("posix")
         ? new FileAttribute<?>[] {
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))

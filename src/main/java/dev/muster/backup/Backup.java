@@ -1,0 +1,109 @@
+package dev.muster.backup;
+
+import dev.muster.codec.Version;
+import dev.muster.config.Namespaces;
+import dev.muster.config.secret.DataKeys;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.core.Tree;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
+
+/**
+ * The replicated state at one revision. Secrets stay encrypted.
+ *
+ * @param version the Muster version that took the backup
+ * @param part null for a backup of the whole cluster
+ */
+public record Backup(String version, Instant createdAt, @Nullable Part part, State state) {
+  /** The items of a namespace whose names start with a prefix, which may be empty. */
+  public record Part(String namespace, String prefix) {}
+
+  /** What a backup contains, for display. */
+  public record Summary(
+      String version,
+      String createdAt,
+      long revision,
+      long nodes,
+      long dataBytes,
+      List<String> namespaces) {}
+
+  public static Backup of(State state, Instant createdAt) {
+    return new Backup(Version.CURRENT, createdAt, null, state);
+  }
+
+  public Summary summary() {
+    Node root = state.tree().root();
+    Node all = state.tree().find(Namespaces.ALL);
+    return new Summary(
+        version,
+        createdAt.toString(),
+        state.revision(),
+        root.subtreeNodes(),
+        root.subtreeBytes(),
+        all == null ? List.of() : List.copyOf(all.children().keySet()));
+  }
+
+  /**
+   * Returns only what a namespace restore needs, so that a client does not upload a whole backup.
+   *
+   * @throws InvalidBackupException if this backup does not cover those items
+   */
+  public Backup extract(String namespace, String prefix) throws InvalidBackupException {
+    List<String> namespaces = summary().namespaces();
+    if (!namespaces.contains(namespace)) {
+      throw new InvalidBackupException(
+          "The backup has no namespace '" + namespace + "'. It has " + namespaces + ".");
+    }
+    if (part != null && !prefix.startsWith(part.prefix())) {
+      throw new InvalidBackupException(
+          "The backup only has the items with the prefix '" + part.prefix() + "'.");
+    }
+    Path items = Namespaces.CONFIG.child(namespace);
+    List<Path> subtrees = List.of(Namespaces.ALL.child(namespace), DataKeys.of(namespace));
+    Node root =
+        filter(
+            Path.ROOT,
+            state.tree().root(),
+            path ->
+                path.toString().startsWith(items + "/" + prefix)
+                    || subtrees.stream().anyMatch(path::isAtOrUnder));
+    State extracted =
+        new State(
+            state.applied(),
+            state.revision(),
+            state.timeMillis(),
+            new Tree(Objects.requireNonNull(root), TreePSet.empty()),
+            TreePMap.empty(),
+            TreePMap.empty(),
+            state.settings(),
+            state.chain());
+    return new Backup(version, createdAt, new Part(namespace, prefix), extracted);
+  }
+
+  /** Keeps the selected nodes and their ancestors, except for nodes that a session owns. */
+  private static @Nullable Node filter(Path path, Node node, Predicate<Path> selected) {
+    SortedMap<String, Node> children = new TreeMap<>();
+    node.children()
+        .forEach(
+            (name, child) -> {
+              Node kept =
+                  filter(Path.trusted((path.isRoot() ? "" : path) + "/" + name), child, selected);
+              if (kept != null) {
+                children.put(name, kept);
+              }
+            });
+    return node.stat().life().isEphemeral() || (children.isEmpty() && !selected.test(path))
+        ? null
+        : Node.assemble(
+            node.data(), node.attributes(), node.stat(), TreePMap.fromSortedMap(children));
+  }
+}

@@ -1,0 +1,137 @@
+package dev.muster.backup;
+
+import dev.muster.core.State;
+import dev.muster.raft.DataDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jboss.logging.Logger;
+
+/**
+ * Saves a backup at a fixed interval and deletes the oldest ones. The file names are its only
+ * state, so restarts neither delay nor repeat a backup. Nodes can share a directory: each manages
+ * only the files with its own name.
+ */
+public final class BackupSchedule {
+  private static final Logger LOG = Logger.getLogger(BackupSchedule.class);
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+  private static final Duration RETRY_AFTER = Duration.ofMinutes(1);
+
+  /**
+   * Where and how often to save.
+   *
+   * @param name starts each file name
+   * @param keep how many backups to retain
+   */
+  public record Options(Path directory, String name, Duration interval, int keep) {
+    public Options {
+      if (interval.toSeconds() < 1) {
+        throw new IllegalArgumentException(
+            "muster.backup.interval must be at least 1s, but is " + interval.toMillis() + "ms");
+      }
+      if (keep < 1) {
+        throw new IllegalArgumentException("muster.backup.keep must be at least 1, but is " + keep);
+      }
+    }
+  }
+
+  private final Options options;
+  private final Supplier<State> state;
+  private final InstantSource clock;
+  private final Pattern ownFile;
+  private final AtomicLong failures = new AtomicLong();
+  private volatile Instant lastSuccess;
+  private Instant due;
+
+  /**
+   * Resumes the schedule of a directory, which is created if necessary.
+   *
+   * @param state blocks for a linearizable read, so that stale backups never displace good ones
+   */
+  public BackupSchedule(Options options, Supplier<State> state, InstantSource clock)
+      throws IOException {
+    this.options = options;
+    this.state = state;
+    this.clock = clock;
+    this.ownFile =
+        Pattern.compile(
+            Pattern.quote(options.name)
+                + "-(\\d{8}T\\d{6}Z)\\.backup(\\..+"
+                + Pattern.quote(BackupFiles.PARTIAL)
+                + ")?");
+    DataDirectory.create(options.directory);
+    this.lastSuccess = Objects.requireNonNullElse(scan().floorKey(clock.instant()), Instant.EPOCH);
+    this.due = lastSuccess.plus(options.interval);
+  }
+
+  /** Saves a backup if one is due. A failure is logged, counted and retried. Not thread-safe. */
+  public void runIfDue() {
+    Instant now = clock.instant();
+    if (now.isBefore(due)) {
+      return;
+    }
+    Path file = options.directory.resolve(options.name + "-" + TIME.format(now) + ".backup");
+    try {
+      Backup backup = Backup.of(state.get(), now);
+      BackupFiles.save(file, out -> BackupFormat.write(backup, out));
+      LOG.infof("Saved revision %d to %s", backup.state().revision(), file);
+      lastSuccess = now;
+      due = now.plus(options.interval);
+      // Files from a clock that was ahead must not displace the backup that was just saved.
+      NavigableMap<Instant, Path> saved = scan().headMap(now, true);
+      while (saved.size() > options.keep) {
+        Files.deleteIfExists(saved.pollFirstEntry().getValue());
+      }
+    } catch (IOException | RuntimeException e) {
+      failures.incrementAndGet();
+      LOG.errorf("Scheduled backup to %s failed: %s", file, e);
+      if (!due.isAfter(now)) {
+        due = now.plus(Collections.min(List.of(options.interval, RETRY_AFTER)));
+      }
+    }
+  }
+
+  /** Returns the time of the newest backup, or the Unix epoch if there is none. */
+  public Instant lastSuccess() {
+    return lastSuccess;
+  }
+
+  public long failures() {
+    return failures.get();
+  }
+
+  /** Lists this node's backups, and deletes the partial files that a crash left behind. */
+  private NavigableMap<Instant, Path> scan() throws IOException {
+    NavigableMap<Instant, Path> saved = new TreeMap<>();
+    try (var files = Files.newDirectoryStream(options.directory)) {
+      for (Path file : files) {
+        Matcher name = ownFile.matcher(file.getFileName().toString());
+        if (!name.matches()) {
+          continue;
+        }
+        if (name.group(2) == null) {
+          saved.put(TIME.parse(name.group(1), Instant::from), file);
+        } else {
+          Files.deleteIfExists(file);
+        }
+      }
+    }
+    return saved;
+  }
+}

@@ -1,0 +1,67 @@
+package dev.muster.backup;
+
+import dev.muster.core.State;
+import dev.muster.raft.DataDirectory;
+import dev.muster.raft.RestoredLog;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Creates a data directory from a backup, offline.
+ *
+ * <p>A backup cannot know which revisions were issued after it, by its own cluster or by an earlier
+ * restore. The restored cluster therefore continues at the current time in microseconds. That is
+ * higher than all of them if the clock is right, because no cluster commits a million changes a
+ * second, and it stays below 2^53 until the year 2255.
+ */
+public final class ClusterRestore {
+  /** Leaves 55 years of revisions that a JavaScript number represents exactly. */
+  private static final Instant LATEST = Instant.parse("2200-01-01T00:00:00Z");
+
+  private static final Duration CLOCK_SKEW_MAX = Duration.ofMinutes(1);
+
+  private ClusterRestore() {}
+
+  /**
+   * Restores a backup. Either the whole Raft directory appears or none of it.
+   *
+   * @param dataDirectory the node's {@code muster.data.dir}
+   * @return the first revision of the restored cluster
+   * @throws IOException with a message for the operator, also if the directory already has Raft
+   *     data or the clock is wrong
+   */
+  public static long restore(Backup backup, Path dataDirectory)
+      throws IOException, InterruptedException {
+    // Waiting for the next second ensures that consecutive restores never share one.
+    Instant now = Instant.now();
+    Instant next = now.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+    Thread.sleep(Duration.between(now, next).toMillis() + 1);
+    return restore(backup, dataDirectory, next);
+  }
+
+  static long restore(Backup backup, Path dataDirectory, Instant now) throws IOException {
+    Backup.Part part = backup.part();
+    if (part != null) {
+      throw new InvalidBackupException(
+          "The backup only has the namespace '" + part.namespace() + "', not a whole cluster.");
+    }
+    long second = now.getEpochSecond();
+    long revision = TimeUnit.SECONDS.toMicros(second);
+    if (now.plus(CLOCK_SKEW_MAX).isBefore(backup.createdAt())
+        || now.isAfter(LATEST)
+        || revision <= backup.state().revision()) {
+      throw new IOException(
+          ("The clock shows %s, but the backup was taken at %s, at revision %d."
+                  + " Correct the clock: new revisions are derived from it.")
+              .formatted(now, backup.createdAt(), backup.state().revision()));
+    }
+    State restored = backup.state().restoredAt(second, revision);
+    DataDirectory.create(dataDirectory);
+    RestoredLog.create(DataDirectory.raft(dataDirectory), restored);
+    return revision;
+  }
+}

@@ -1,0 +1,60 @@
+package dev.muster.boot;
+
+import dev.muster.backup.BackupSchedule;
+import dev.muster.ledger.Ledger;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.quarkus.runtime.ShutdownEvent;
+import io.quarkus.runtime.StartupEvent;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** Runs the backup schedule, if one is configured, and publishes its metrics. */
+@Singleton
+class ScheduledBackups {
+  private final ScheduledExecutorService executor =
+      Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "muster-backups"));
+
+  void start(
+      @Observes StartupEvent event, MusterConfig config, Ledger ledger, MeterRegistry registry) {
+    config.backup().dir().ifPresent(directory -> run(open(directory, config, ledger), registry));
+  }
+
+  void stop(@Observes ShutdownEvent event) {
+    executor.shutdownNow();
+  }
+
+  private static BackupSchedule open(Path directory, MusterConfig config, Ledger ledger) {
+    String name = config.cluster().name() + "-" + config.node().name();
+    try {
+      var options =
+          new BackupSchedule.Options(
+              directory, name, config.backup().interval(), config.backup().keep());
+      return new BackupSchedule(options, () -> ledger.fresh().join(), InstantSource.system());
+    } catch (IllegalArgumentException e) {
+      throw StartFailures.wrongConfiguration(e);
+    } catch (IOException e) {
+      throw StartFailures.wrongConfiguration(
+          new IllegalArgumentException("muster.backup.dir cannot be used: " + e, e));
+    }
+  }
+
+  private void run(BackupSchedule schedule, MeterRegistry registry) {
+    Gauge.builder(
+            "muster.backup.last.success.timestamp", () -> schedule.lastSuccess().getEpochSecond())
+        .baseUnit("seconds")
+        .description("Unix time of this node's newest scheduled backup")
+        .register(registry);
+    FunctionCounter.builder("muster.backup.failures", schedule, BackupSchedule::failures)
+        .description("Scheduled backups that failed")
+        .register(registry);
+    var unused = executor.scheduleWithFixedDelay(schedule::runIfDue, 1, 1, TimeUnit.SECONDS);
+  }
+}

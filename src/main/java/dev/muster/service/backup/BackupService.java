@@ -1,0 +1,28 @@
+package dev.muster.service.backup;
+
+import dev.muster.access.Address;
+import dev.muster.backup.Backup;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.Versioned;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.ReadOptions;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.time.Instant;
+
+/** Takes backups of the running cluster. */
+@Singleton
+public class BackupService {
+  private final BlockingQueries queries;
+
+  BackupService(BlockingQueries queries) {
+    this.queries = queries;
+  }
+
+  /** Returns a backup to encode. The state is immutable, so nothing is copied or locked. */
+  public Uni<Versioned<Backup>> take(Call call, ReadOptions options) {
+    return call.perform(Action.BACKUP_SAVE, Address.ALL)
+        .run(() -> queries.read(call, options, state -> Backup.of(state, Instant.now())));
+  }
+}
