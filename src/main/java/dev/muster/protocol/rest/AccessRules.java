@@ -8,7 +8,6 @@ import dev.muster.protocol.http.RequestPath;
 import dev.muster.protocol.rest.config.ConfigsResource;
 import dev.muster.protocol.rest.config.review.ChangeRequestResource;
 import dev.muster.protocol.rest.config.transfer.TransferResource;
-import dev.muster.protocol.rest.coordination.SyncRequests;
 import dev.muster.protocol.rest.tree.TreeResource;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -172,7 +171,7 @@ public final class AccessRules {
     if (segments.size() == NAME) {
       return one(reads ? Verb.READ : Verb.LOCK, own(segments, segments.get(KIND)));
     }
-    boolean forced = !Query.peek(query, SyncRequests.FORCE, "false").equals("false");
+    boolean forced = !Query.peek(query, "force", "false").equals("false");
     Verb verb = reads ? Verb.READ : forced ? Verb.ADMIN : Verb.LOCK;
     List<Need> needs = new ArrayList<>();
     for (String name : segments.get(NAME).split(",", -1)) { // locks are taken together

@@ -6,7 +6,6 @@ import dev.muster.protocol.http.SingleSignOn;
 import dev.muster.protocol.rest.config.review.ChangeRequestResource;
 import dev.muster.protocol.rest.config.rollout.RolloutResource;
 import dev.muster.protocol.rest.config.transfer.TransferRequests;
-import dev.muster.protocol.rest.coordination.SyncRequests;
 import dev.muster.protocol.rest.tree.TreeWrites;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
@@ -102,9 +101,7 @@ final class AuditRules {
       case "reports" -> ordinary("report.put");
       case "locks", "elections", "semaphores" -> {
         String one = kind.substring(0, kind.length() - 1);
-        yield isOn(query, SyncRequests.FORCE)
-            ? recorded(one + ".force-release")
-            : ordinary(one + verb);
+        yield isOn(query, "force") ? recorded(one + ".force-release") : ordinary(one + verb);
       }
       case "counters", "barriers", "double-barriers", "groups", "queues" ->
           ordinary(kind.substring(0, kind.length() - 1) + verb);

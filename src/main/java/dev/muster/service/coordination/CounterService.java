@@ -1,19 +1,13 @@
 package dev.muster.service.coordination;
 
-import dev.muster.access.Address;
 import dev.muster.config.Precondition;
 import dev.muster.coordination.Place;
 import dev.muster.coordination.recipe.Counters;
 import dev.muster.core.Node;
-import dev.muster.core.Path;
 import dev.muster.service.Action;
-import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
-import dev.muster.service.NamespaceChecks;
-import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
-import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
@@ -21,18 +15,17 @@ import dev.muster.service.watch.WatchPoint;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and changes shared counters. */
 @Singleton
 public class CounterService {
   private final Counters counters;
-  private final BlockingQueries queries;
+  private final Places places;
 
-  CounterService(Counters counters, BlockingQueries queries) {
+  CounterService(Counters counters, Places places) {
     this.counters = counters;
-    this.queries = queries;
+    this.places = places;
   }
 
   /** A counter. Its value and revision are 0 while it is not set. */
@@ -46,50 +39,38 @@ public class CounterService {
 
   public Uni<Versioned<CounterPage>> list(
       Call call, String namespace, Cursor cursor, ReadOptions options) {
-    Path path = Place.of(NamespaceChecks.requireName(namespace), Counters.COLLECTION);
-    StateQuery<CounterPage> query =
-        state -> {
-          NamespaceChecks.requireExists(state, namespace);
-          Node all = state.tree().find(path);
-          return Observation.ofSubtree(
-                  all,
-                  () ->
-                      cursor.page(
-                          all == null ? new TreeMap<>() : all.children(),
-                          CounterService::ifSet,
-                          CounterPage::new))
-              .slowIf(all != null && all.subtreeNodes() > RequestLimits.PAGE_ITEMS_MAX);
-        };
-    return call.perform(Action.READ, Addresses.namespace(namespace, Counters.COLLECTION))
-        .run(() -> queries.poll(call, options, WatchPoint.subtree(path), query));
+    return places.list(
+        call,
+        namespace,
+        Counters.COLLECTION,
+        options,
+        (state, all) -> cursor.page(all, CounterService::ifSet, CounterPage::new));
   }
 
   public Uni<Versioned<CounterValue>> get(Call call, Place place, ReadOptions options) {
     StateQuery<CounterValue> query =
         state -> {
-          NamespaceChecks.requireExists(state, place.namespace());
           Counters.Counter counter = Counters.of(state, place);
           return Observation.of(counter.modifiedRevision(), () -> value(place.name(), counter));
         };
-    return call.perform(Action.READ, address(place))
-        .run(() -> queries.poll(call, options, WatchPoint.node(Counters.value(place)), query));
+    return places.poll(call, place, options, WatchPoint.node(Counters.value(place)), query);
   }
 
   public Uni<Versioned<CounterChanged>> add(Call call, Place place, long amount) {
-    return call.perform(Action.COUNTER_CREATE, address(place))
+    return call.perform(Action.COUNTER_CREATE, Places.address(place))
         .submit(() -> fenced(call).add(place, amount), change -> changed(place, change));
   }
 
   public Uni<Versioned<CounterChanged>> set(
       Call call, Place place, long value, Precondition precondition) {
-    return call.perform(Action.COUNTER_PUT, address(place))
+    return call.perform(Action.COUNTER_PUT, Places.address(place))
         .submit(
             () -> fenced(call).set(place, value, precondition),
             change -> changed(place, change).createdIf(change.created()));
   }
 
   public Uni<Versioned<CounterDeleted>> delete(Call call, Place place, Precondition precondition) {
-    return call.perform(Action.COUNTER_DELETE, address(place))
+    return call.perform(Action.COUNTER_DELETE, Places.address(place))
         .submit(
             () -> fenced(call).delete(place, precondition),
             revision -> Versioned.at(revision, new CounterDeleted(place.name(), revision)));
@@ -97,10 +78,6 @@ public class CounterService {
 
   private Counters fenced(Call call) {
     return call.fenced(counters, counters::over);
-  }
-
-  private static Address address(Place place) {
-    return Addresses.namespace(place.namespace(), place.collection(), place.name());
   }
 
   private static @Nullable CounterValue ifSet(String name, Node node) {

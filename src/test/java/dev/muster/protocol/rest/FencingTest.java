@@ -197,7 +197,7 @@ class FencingTest {
     RequestSpecification read = fenced("orders=1");
     problem(read.get(Http.item(world.namespace, "app")), 400, "fence-not-supported");
     problem(fenced("orders=1").delete(world.base), 400, "fence-not-supported");
-    problem(fenced("orders=1").get(Http.API + "/nothing"), 400, "fence-not-supported");
+    problem(fenced("orders=1").get(Http.API + "/namespaces"), 400, "fence-not-supported");
   }
 
   @Test

@@ -1,95 +1,125 @@
 package dev.muster.protocol.rest.coordination;
 
+import static dev.muster.protocol.rest.binding.CurrentRequest.call;
+import static dev.muster.protocol.rest.coordination.CoordinationHttp.okIf;
+import static dev.muster.protocol.rest.coordination.CoordinationHttp.participant;
+import static dev.muster.protocol.rest.coordination.CoordinationHttp.position;
+import static dev.muster.protocol.rest.coordination.CoordinationHttp.token;
+
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.muster.coordination.sync.Claim;
 import dev.muster.coordination.sync.Kind;
+import dev.muster.coordination.sync.Standing;
 import dev.muster.coordination.sync.SyncKey;
 import dev.muster.core.Bytes;
-import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.Json;
 import dev.muster.protocol.http.JsonText;
-import dev.muster.protocol.http.Query;
-import dev.muster.protocol.http.RequestPath;
+import dev.muster.protocol.rest.binding.Accepts;
+import dev.muster.protocol.rest.binding.ApiHeader;
+import dev.muster.protocol.rest.binding.Attribution;
+import dev.muster.protocol.rest.binding.PageParams;
+import dev.muster.protocol.rest.binding.Performs;
+import dev.muster.protocol.rest.binding.PollParams;
+import dev.muster.protocol.rest.binding.ReadParams;
+import dev.muster.protocol.rest.binding.StreamParams;
+import dev.muster.protocol.rest.coordination.CoordinationHttp.AcquireParams;
+import dev.muster.protocol.rest.coordination.CoordinationHttp.LockSettings;
+import dev.muster.protocol.rest.coordination.CoordinationHttp.ReleaseParams;
+import dev.muster.protocol.rest.openapi.Events;
+import dev.muster.protocol.rest.openapi.Statuses;
+import dev.muster.protocol.rest.session.SessionSecrets;
+import dev.muster.service.Action;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.Versioned;
+import dev.muster.service.coordination.ClaimService;
+import dev.muster.service.coordination.ClaimService.ClaimsReleased;
+import dev.muster.service.coordination.ClaimService.Proclaimed;
+import dev.muster.service.coordination.SyncService;
+import dev.muster.service.coordination.SyncService.ElectionPage;
+import dev.muster.service.coordination.SyncService.SyncConfigured;
+import dev.muster.service.coordination.SyncService.SyncDeleted;
+import dev.muster.service.coordination.SyncViews.Election;
 import io.smallrye.mutiny.Uni;
-import io.vertx.ext.web.RoutingContext;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MediaType;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.SortedMap;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.enums.ParameterIn;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jboss.resteasy.reactive.RestPath;
+import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
-/** Elections: one leader at a time, the next one in order of candidacy. */
 @Path("/api/v1/namespaces/{namespace}/elections")
 @Tag(name = "Coordination")
-@Produces(MediaType.APPLICATION_JSON)
 public class ElectionsResource {
-  private final SyncRequests requests;
-  private final SyncViews views;
+  private final SyncService elections;
+  private final ClaimService claims;
 
-  ElectionsResource(SyncRequests requests, SyncViews views) {
-    this.requests = requests;
-    this.views = views;
+  ElectionsResource(SyncService elections, ClaimService claims) {
+    this.elections = elections;
+    this.claims = claims;
   }
 
-  /**
-   * What a candidate tells of itself, for those who follow the leader.
-   *
-   * @param address where it can be reached
-   * @param data whatever else they want to know
-   */
-  public record Proclamation(@Nullable String address, @Nullable JsonText data) {
-    Claim claim() {
-      Map<String, Object> body = new LinkedHashMap<>();
-      if (address != null) {
-        body.put("address", address);
-      }
-      if (data != null) {
-        body.put("data", new RawValue(data.text()));
-      }
-      return new Claim(1, "", Bytes.wrap(Json.encode(body)));
+  public record ElectionPath(@RestPath String namespace, @RestPath String election) {
+    SyncKey key() {
+      return new SyncKey(NamespaceChecks.requireName(namespace), Kind.ELECTION, election);
     }
   }
 
-  /** What is set of an election. */
-  public record ElectionSettings(@Nullable Long lockDelaySeconds) {}
+  /** What a leader publishes to the election's observers. */
+  public record Proclamation(
+      @Nullable String address,
+      @Schema(implementation = Object.class, description = "Any JSON") @Nullable JsonText data) {
+    Claim claim() {
+      Map<String, Object> json = new LinkedHashMap<>();
+      if (address != null) {
+        json.put("address", address);
+      }
+      if (data != null) {
+        json.put("data", new RawValue(data.text()));
+      }
+      return new Claim(1, "", Bytes.wrap(Json.encode(json)));
+    }
+  }
+
+  public record CandidateStatus(
+      String session, boolean leads, @Nullable Long term, @Nullable Long position, long revision) {}
 
   @GET
-  @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
-  @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @Operation(
       operationId = "listElections",
       summary = "Lists elections that are in use or configured (supports long polling)")
-  public Uni<HttpResult> list(@Context RoutingContext context) {
-    return views.list(context, Kind.ELECTION);
+  public Uni<Versioned<ElectionPage>> list(
+      @RestPath String namespace, @BeanParam PageParams page, @BeanParam PollParams poll) {
+    return elections.listElections(call(), namespace, page.cursor(), poll.options());
   }
 
   @GET
   @Path("/{election}")
-  @Parameter(name = Query.FROM, in = ParameterIn.QUERY)
   @Operation(
       operationId = "getElection",
       summary =
           "Returns an election's leader, term, proclamation and candidates (supports long"
               + " polling and SSE)")
-  public Uni<HttpResult> get(@Context RoutingContext context) {
-    return views.show(context, Kind.ELECTION);
+  @APIResponseSchema(Election.class)
+  @Events(
+      "`elected`, `proclaimed`, `gone` (`session`, `term`, `proclamation`), `queued`, `left`, `settings`")
+  public Uni<HttpResult> get(
+      @BeanParam ElectionPath path, @BeanParam PollParams poll, @BeanParam StreamParams stream) {
+    return stream.isRequested()
+        ? elections
+            .watch(call(), path.key(), new ReadParams(poll.consistency()).options(), stream.after())
+            .map(HttpResult::events)
+        : elections.getElection(call(), path.key(), poll.options()).flatMap(HttpResult::json);
   }
 
   @PUT
@@ -97,19 +127,9 @@ public class ElectionsResource {
   @Operation(
       operationId = "putElection",
       summary = "Sets the delay before a new leader is elected after the leader's session expires")
-  @RequestBody(
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON,
-              schema = @Schema(implementation = ElectionSettings.class)))
-  public Uni<HttpResult> put(@Context RoutingContext context) {
-    Query.of(context, Set.of());
-    SyncKey key = SyncRequests.key(context, Kind.ELECTION);
-    return Bodies.json(context, ElectionSettings.class)
-        .flatMap(
-            body ->
-                requests.configure(
-                    context, key, SyncRequests.settings(null, body.lockDelaySeconds())));
+  @Performs(Action.ELECTION_PUT)
+  public Uni<Versioned<SyncConfigured>> put(@BeanParam ElectionPath path, LockSettings body) {
+    return elections.configure(call(), path.key(), null, body.lockDelaySeconds());
   }
 
   @DELETE
@@ -117,13 +137,13 @@ public class ElectionsResource {
   @Operation(
       operationId = "deleteElection",
       summary = "Deletes an unused election and its settings")
-  public Uni<HttpResult> delete(@Context RoutingContext context) {
-    return requests.delete(context, Kind.ELECTION);
+  @Performs(Action.ELECTION_DELETE)
+  public Uni<Versioned<SyncDeleted>> delete(@BeanParam ElectionPath path) {
+    return elections.delete(call(), path.key());
   }
 
   @PUT
   @Path("/{election}/candidates/{session}")
-  @Parameter(name = SyncRequests.STAY, in = ParameterIn.QUERY)
   @Operation(
       operationId = "campaign",
       summary = "Enters a session as a candidate, optionally waiting until it is elected",
@@ -131,27 +151,13 @@ public class ElectionsResource {
           "Works like acquiring a lock. Use `stay=true` to remain a candidate after the request"
               + " ends. The body is the value to proclaim once elected; until then, a new"
               + " request replaces it.")
-  @RequestBody(
-      required = false,
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON,
-              schema = @Schema(implementation = Proclamation.class)))
-  @APIResponse(
-      responseCode = "200",
-      description = "The session is the leader",
-      content = @Content(mediaType = MediaType.APPLICATION_JSON))
-  @APIResponse(
-      responseCode = "202",
-      description = "The session is a waiting candidate",
-      content = @Content(mediaType = MediaType.APPLICATION_JSON))
-  public Uni<HttpResult> campaign(@Context RoutingContext context) {
-    Query query = Query.of(context, Set.of(SyncRequests.STAY));
-    SyncKey key = key(context);
-    Uni<SortedMap<SyncKey, Claim>> body =
-        Bodies.optionalJson(context, Proclamation.class)
-            .map(sent -> SyncRequests.single(key, sent == null ? Claim.of(1) : sent.claim()));
-    return requests.claim(context, query, body, shape(context, key));
+  @Performs(Action.ELECTION_PUT)
+  @APIResponseSchema(CandidateStatus.class)
+  @Statuses(202)
+  public Uni<HttpResult> campaign(
+      @BeanParam ElectionPath path, @BeanParam AcquireParams params, @Nullable Proclamation body) {
+    Map<SyncKey, Claim> wanted = Map.of(path.key(), body == null ? Claim.of(1) : body.claim());
+    return params.acquire(claims, wanted).map(result -> respond(params.session(), result));
   }
 
   @GET
@@ -159,50 +165,46 @@ public class ElectionsResource {
   @Operation(
       operationId = "getCandidate",
       summary = "Returns whether a session is the leader, or its position in the queue")
-  @APIResponse(
-      responseCode = "200",
-      description = "The session is the leader",
-      content = @Content(mediaType = MediaType.APPLICATION_JSON))
-  @APIResponse(
-      responseCode = "202",
-      description = "The session is a waiting candidate",
-      content = @Content(mediaType = MediaType.APPLICATION_JSON))
-  public Uni<HttpResult> candidate(@Context RoutingContext context) {
-    SyncKey key = key(context);
-    return requests.standing(context, List.of(key), shape(context, key));
+  @APIResponseSchema(CandidateStatus.class)
+  @Statuses({202, 409})
+  public Uni<HttpResult> getCandidate(
+      @BeanParam ElectionPath path, @RestPath String session, @BeanParam ReadParams read) {
+    return claims
+        .get(call(), List.of(path.key()), SessionSecrets.id(session), read.options())
+        .map(result -> respond(session, result));
   }
 
   @DELETE
   @Path("/{election}/candidates/{session}")
-  @Parameter(name = SyncRequests.TOKEN, in = ParameterIn.QUERY)
-  @Parameter(name = SyncRequests.FORCE, in = ParameterIn.QUERY)
   @Operation(
       operationId = "resign",
       summary = "Resigns leadership or withdraws a candidate. Operators can force this")
-  public Uni<HttpResult> resign(@Context RoutingContext context) {
-    return requests.release(context, List.of(key(context)));
+  @Performs(Action.ELECTION_DELETE)
+  @Statuses(412)
+  public Uni<Versioned<ClaimsReleased>> resign(
+      @BeanParam ElectionPath path, @BeanParam ReleaseParams params, @BeanParam Attribution by) {
+    return params.release(claims, List.of(path.key()), by);
   }
 
   @PUT
   @Path("/{election}/candidates/{session}/proclamation")
-  @Parameter(name = SyncRequests.TOKEN, in = ParameterIn.QUERY)
   @Operation(operationId = "proclaim", summary = "Updates the leader's proclamation")
-  @RequestBody(
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON,
-              schema = @Schema(implementation = Proclamation.class)))
-  public Uni<HttpResult> proclaim(@Context RoutingContext context) {
-    return requests.proclaim(
-        context, key(context), Bodies.json(context, Proclamation.class).map(Proclamation::claim));
+  @Performs(Action.ELECTION_PUT)
+  @Accepts(ApiHeader.SESSION_SECRET)
+  @Statuses(412)
+  public Uni<Versioned<Proclaimed>> proclaim(
+      @BeanParam ElectionPath path,
+      @RestPath String session,
+      @Parameter(description = CoordinationHttp.TOKEN) @RestQuery @Nullable Long token,
+      Proclamation body) {
+    return claims.proclaim(call(), path.key(), participant(session), token, body.claim());
   }
 
-  private static SyncKey key(RoutingContext context) {
-    return SyncRequests.key(context, Kind.ELECTION);
-  }
-
-  private static SyncRequests.Shape shape(RoutingContext context, SyncKey key) {
-    String session = RequestPath.of(context).segment(SyncRequests.SESSION);
-    return standing -> SyncRequests.answer(session, key, "term", standing);
+  private static HttpResult respond(String session, Versioned<Standing> result) {
+    Standing claim = result.get();
+    var status =
+        new CandidateStatus(
+            session, claim.isHeld(), token(claim), position(claim), claim.revision());
+    return okIf(claim.isHeld(), Versioned.at(result.revision(), status));
   }
 }

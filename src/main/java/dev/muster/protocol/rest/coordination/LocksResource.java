@@ -1,124 +1,154 @@
 package dev.muster.protocol.rest.coordination;
 
+import static dev.muster.protocol.rest.binding.CurrentRequest.call;
+import static dev.muster.protocol.rest.coordination.CoordinationHttp.okIf;
+import static dev.muster.protocol.rest.coordination.CoordinationHttp.position;
+import static dev.muster.protocol.rest.coordination.CoordinationHttp.token;
+
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.sync.Claim;
 import dev.muster.coordination.sync.Kind;
 import dev.muster.coordination.sync.Standing;
 import dev.muster.coordination.sync.SyncKey;
 import dev.muster.core.Bytes;
-import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.Query;
-import dev.muster.protocol.http.RequestPath;
+import dev.muster.protocol.rest.binding.Attribution;
+import dev.muster.protocol.rest.binding.PageParams;
+import dev.muster.protocol.rest.binding.Performs;
+import dev.muster.protocol.rest.binding.PollParams;
+import dev.muster.protocol.rest.binding.ReadParams;
+import dev.muster.protocol.rest.binding.StreamParams;
+import dev.muster.protocol.rest.coordination.CoordinationHttp.AcquireParams;
+import dev.muster.protocol.rest.coordination.CoordinationHttp.LockSettings;
+import dev.muster.protocol.rest.coordination.CoordinationHttp.ReleaseParams;
+import dev.muster.protocol.rest.openapi.Events;
+import dev.muster.protocol.rest.openapi.Statuses;
+import dev.muster.protocol.rest.session.SessionSecrets;
+import dev.muster.service.Action;
 import dev.muster.service.ErrorCode;
+import dev.muster.service.NamespaceChecks;
 import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.coordination.ClaimService;
+import dev.muster.service.coordination.ClaimService.ClaimsReleased;
+import dev.muster.service.coordination.SyncService;
+import dev.muster.service.coordination.SyncService.LockPage;
+import dev.muster.service.coordination.SyncService.SyncConfigured;
+import dev.muster.service.coordination.SyncService.SyncDeleted;
+import dev.muster.service.coordination.SyncViews;
+import dev.muster.service.coordination.SyncViews.Lock;
 import io.smallrye.mutiny.Uni;
-import io.vertx.ext.web.RoutingContext;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MediaType;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.enums.ParameterIn;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jboss.resteasy.reactive.RestPath;
 import org.jspecify.annotations.Nullable;
 
-/** Locks: exclusive, or shared by readers; several of them all or none. */
 @Path("/api/v1/namespaces/{namespace}/locks")
 @Tag(name = "Coordination")
-@Produces(MediaType.APPLICATION_JSON)
 public class LocksResource {
-  private final SyncRequests requests;
-  private final SyncViews views;
+  private final SyncService locks;
+  private final ClaimService claims;
 
-  LocksResource(SyncRequests requests, SyncViews views) {
-    this.requests = requests;
-    this.views = views;
+  LocksResource(SyncService locks, ClaimService claims) {
+    this.locks = locks;
+    this.claims = claims;
   }
 
-  /**
-   * How a session wants locks.
-   *
-   * @param mode {@code write}, or {@code read} for sharing them with other readers
-   * @param modes of single ones, by name, where they differ
-   * @param note what for, for people
-   */
-  public record LockClaim(
-      @Nullable String mode, @Nullable Map<String, String> modes, @Nullable String note) {
-    static final LockClaim DEFAULT = new LockClaim(null, null, null);
+  public record LockPath(@RestPath String namespace, @RestPath String lock) {
+    SyncKey key() {
+      return new SyncKey(NamespaceChecks.requireName(namespace), Kind.LOCK, lock);
+    }
+  }
 
-    SortedMap<SyncKey, Claim> of(SortedSet<SyncKey> keys) {
-      Map<String, String> each = modes == null ? Map.of() : modes;
-      for (String name : each.keySet()) {
-        if (keys.stream().noneMatch(key -> key.name().equals(name))) {
+  /** One or more comma-separated lock names. */
+  public record LocksPath(@RestPath String namespace, @RestPath String locks) {
+    List<SyncKey> keys() {
+      SortedSet<SyncKey> keys = new TreeSet<>();
+      for (String name : locks.split(",", -1)) {
+        if (!keys.add(new LockPath(namespace, name).key())) {
           throw new ServiceException(
-                  ErrorCode.INVALID_FIELD,
-                  "The field 'modes' refers to a lock that is not in the request path.")
-              .with("field", "modes." + name);
+              ErrorCode.INVALID_NAME, "The lock '" + name + "' is listed more than once.");
         }
       }
-      SortedMap<SyncKey, Claim> claims = new TreeMap<>();
+      return List.copyOf(keys);
+    }
+  }
+
+  /** A request for locks. {@code modes} overrides {@code mode} for individual locks. */
+  public record LockClaim(
+      @Schema(enumeration = {SyncViews.READ, SyncViews.WRITE}) @Nullable String mode,
+      @Nullable Map<String, String> modes,
+      @Schema(maxLength = CoordinationLimits.NOTE_BYTES_MAX) @Nullable String note) {
+    Map<SyncKey, Claim> claims(List<SyncKey> keys) {
+      Map<String, String> overrides = modes == null ? Map.of() : modes;
+      for (String name : overrides.keySet()) {
+        if (keys.stream().noneMatch(key -> key.name().equals(name))) {
+          throw ServiceException.invalidField(
+              "modes." + name, "refers to a lock that is not in the request path");
+        }
+      }
+      Map<SyncKey, Claim> claims = new TreeMap<>();
       for (SyncKey key : keys) {
-        String own = each.get(key.name());
-        claims.put(
-            key,
-            new Claim(
-                own == null ? permits("mode", mode) : permits("modes." + key.name(), own),
-                note == null ? "" : note,
-                Bytes.EMPTY));
+        String own = overrides.get(key.name());
+        int permits = own == null ? permits("mode", mode) : permits("modes." + key.name(), own);
+        claims.put(key, new Claim(permits, note == null ? "" : note, Bytes.EMPTY));
       }
       return claims;
     }
 
     private static int permits(String field, @Nullable String mode) {
-      if (mode == null || mode.equals(SyncJson.WRITE)) {
-        return Claim.ALL;
-      }
-      if (mode.equals(SyncJson.READ)) {
-        return Claim.SHARED;
-      }
-      throw new ServiceException(
-              ErrorCode.INVALID_FIELD, "The field '" + field + "' must be 'read' or 'write'.")
-          .with("field", field);
+      return switch (mode == null ? SyncViews.WRITE : mode) {
+        case SyncViews.WRITE -> Claim.ALL;
+        case SyncViews.READ -> Claim.SHARED;
+        default -> throw ServiceException.invalidField(field, "must be 'read' or 'write'");
+      };
     }
   }
 
-  /** What is set of a lock. */
-  public record LockSettings(@Nullable Long lockDelaySeconds) {}
+  public record LockClaimStatus(
+      String session,
+      boolean held,
+      @Nullable Long token,
+      @Nullable Map<String, Long> tokens,
+      @Nullable Long position,
+      long revision) {}
 
   @GET
-  @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
-  @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @Operation(
       operationId = "listLocks",
       summary = "Lists locks that are in use or configured (supports long polling)")
-  public Uni<HttpResult> list(@Context RoutingContext context) {
-    return views.list(context, Kind.LOCK);
+  public Uni<Versioned<LockPage>> list(
+      @RestPath String namespace, @BeanParam PageParams page, @BeanParam PollParams poll) {
+    return locks.listLocks(call(), namespace, page.cursor(), poll.options());
   }
 
   @GET
   @Path("/{lock}")
-  @Parameter(name = Query.FROM, in = ParameterIn.QUERY)
   @Operation(
       operationId = "getLock",
       summary =
           "Returns a lock's holders, fencing tokens and waiters (supports long polling and SSE)")
-  public Uni<HttpResult> get(@Context RoutingContext context) {
-    return views.show(context, Kind.LOCK);
+  @APIResponseSchema(Lock.class)
+  @Events("`granted`, `gone` (`session`, `mode`, `token`), `queued`, `left`, `settings`")
+  public Uni<HttpResult> get(
+      @BeanParam LockPath path, @BeanParam PollParams poll, @BeanParam StreamParams stream) {
+    return stream.isRequested()
+        ? locks
+            .watch(call(), path.key(), new ReadParams(poll.consistency()).options(), stream.after())
+            .map(HttpResult::events)
+        : locks.getLock(call(), path.key(), poll.options()).flatMap(HttpResult::json);
   }
 
   @PUT
@@ -126,31 +156,21 @@ public class LocksResource {
   @Operation(
       operationId = "putLock",
       summary = "Sets the lock delay that applies after a holder's session expires")
-  @RequestBody(
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON,
-              schema = @Schema(implementation = LockSettings.class)))
-  public Uni<HttpResult> put(@Context RoutingContext context) {
-    Query.of(context, Set.of());
-    SyncKey key = SyncRequests.key(context, Kind.LOCK);
-    return Bodies.json(context, LockSettings.class)
-        .flatMap(
-            body ->
-                requests.configure(
-                    context, key, SyncRequests.settings(null, body.lockDelaySeconds())));
+  @Performs(Action.LOCK_PUT)
+  public Uni<Versioned<SyncConfigured>> put(@BeanParam LockPath path, LockSettings body) {
+    return locks.configure(call(), path.key(), null, body.lockDelaySeconds());
   }
 
   @DELETE
   @Path("/{lock}")
   @Operation(operationId = "deleteLock", summary = "Deletes an unused lock and its settings")
-  public Uni<HttpResult> delete(@Context RoutingContext context) {
-    return requests.delete(context, Kind.LOCK);
+  @Performs(Action.LOCK_DELETE)
+  public Uni<Versioned<SyncDeleted>> delete(@BeanParam LockPath path) {
+    return locks.delete(call(), path.key());
   }
 
   @PUT
   @Path("/{locks}/claims/{session}")
-  @Parameter(name = SyncRequests.STAY, in = ParameterIn.QUERY)
   @Operation(
       operationId = "acquireLock",
       summary = "Acquires one or more locks atomically for a session, optionally waiting",
@@ -160,27 +180,14 @@ public class LocksResource {
               + " acquired in time, the request fails and the session leaves the queue. With"
               + " `stay=true` the session keeps its place until it repeats the request,"
               + " releases the locks or ends.")
-  @RequestBody(
-      required = false,
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON,
-              schema = @Schema(implementation = LockClaim.class)))
-  @APIResponse(
-      responseCode = "200",
-      description = "The session holds the locks",
-      content = @Content(mediaType = MediaType.APPLICATION_JSON))
-  @APIResponse(
-      responseCode = "202",
-      description = "The session is waiting for the locks",
-      content = @Content(mediaType = MediaType.APPLICATION_JSON))
-  public Uni<HttpResult> acquire(@Context RoutingContext context) {
-    Query query = Query.of(context, Set.of(SyncRequests.STAY));
-    SortedSet<SyncKey> keys = keys(context);
-    Uni<SortedMap<SyncKey, Claim>> body =
-        Bodies.optionalJson(context, LockClaim.class)
-            .map(sent -> (sent == null ? LockClaim.DEFAULT : sent).of(keys));
-    return requests.claim(context, query, body, shape(context));
+  @Performs(Action.LOCK_PUT)
+  @APIResponseSchema(LockClaimStatus.class)
+  @Statuses(202)
+  public Uni<HttpResult> acquireLock(
+      @BeanParam LocksPath path, @BeanParam AcquireParams params, @Nullable LockClaim body) {
+    Map<SyncKey, Claim> wanted =
+        (body == null ? new LockClaim(null, null, null) : body).claims(path.keys());
+    return params.acquire(claims, wanted).map(result -> respond(params.session(), result));
   }
 
   @GET
@@ -188,59 +195,42 @@ public class LocksResource {
   @Operation(
       operationId = "getLockClaim",
       summary = "Returns whether a session holds or is waiting for locks")
-  @APIResponse(
-      responseCode = "200",
-      description = "The session holds the locks",
-      content = @Content(mediaType = MediaType.APPLICATION_JSON))
-  @APIResponse(
-      responseCode = "202",
-      description = "The session is waiting for the locks",
-      content = @Content(mediaType = MediaType.APPLICATION_JSON))
-  public Uni<HttpResult> claim(@Context RoutingContext context) {
-    return requests.standing(context, keys(context), shape(context));
+  @APIResponseSchema(LockClaimStatus.class)
+  @Statuses({202, 409})
+  public Uni<HttpResult> getLockClaim(
+      @BeanParam LocksPath path, @RestPath String session, @BeanParam ReadParams read) {
+    return claims
+        .get(call(), path.keys(), SessionSecrets.id(session), read.options())
+        .map(result -> respond(session, result));
   }
 
   @DELETE
   @Path("/{locks}/claims/{session}")
-  @Parameter(name = SyncRequests.TOKEN, in = ParameterIn.QUERY)
-  @Parameter(name = SyncRequests.FORCE, in = ParameterIn.QUERY)
   @Operation(
       operationId = "releaseLock",
       summary = "Releases a session's locks or cancels its wait. Operators can force this",
       description =
           "`force=true` does not require the session secret, and records `author` and `message`"
               + " in the audit log.")
-  public Uni<HttpResult> release(@Context RoutingContext context) {
-    return requests.release(context, keys(context));
+  @Performs(Action.LOCK_DELETE)
+  @Statuses(412)
+  public Uni<Versioned<ClaimsReleased>> releaseLock(
+      @BeanParam LocksPath path, @BeanParam ReleaseParams params, @BeanParam Attribution by) {
+    return params.release(claims, path.keys(), by);
   }
 
-  private static SortedSet<SyncKey> keys(RoutingContext context) {
-    SortedSet<SyncKey> keys = SyncRequests.keys(context, Kind.LOCK);
-    dev.muster.core.Limits.atMost(
-        "locks.together", keys.size(), CoordinationLimits.LOCKS_TOGETHER_MAX, "locks");
-    return keys;
-  }
-
-  private static SyncRequests.Shape shape(RoutingContext context) {
-    String session = RequestPath.of(context).segment(SyncRequests.SESSION);
-    return standing -> answer(session, standing);
-  }
-
-  private static HttpResult answer(String session, Standing standing) {
-    Map<String, Object> body = new LinkedHashMap<>();
-    body.put("session", session);
-    body.put("held", standing.isHeld());
-    if (standing.isHeld()) {
-      Map<String, Object> tokens = new LinkedHashMap<>();
-      standing.tokens().forEach((key, token) -> tokens.put(key.name(), token));
-      if (tokens.size() == 1) {
-        body.put("token", standing.tokens().get(standing.tokens().firstKey()));
-      }
-      body.put("tokens", tokens);
-    } else {
-      body.put("position", standing.position());
-    }
-    body.put("revision", standing.revision());
-    return HttpResult.of(standing.isHeld() ? 200 : 202).withJson(body);
+  private static HttpResult respond(String session, Versioned<Standing> result) {
+    Standing claim = result.get();
+    Map<String, Long> tokens = new TreeMap<>();
+    claim.tokens().forEach((key, token) -> tokens.put(key.name(), token));
+    var status =
+        new LockClaimStatus(
+            session,
+            claim.isHeld(),
+            token(claim),
+            claim.isHeld() ? tokens : null,
+            position(claim),
+            claim.revision());
+    return okIf(claim.isHeld(), Versioned.at(result.revision(), status));
   }
 }

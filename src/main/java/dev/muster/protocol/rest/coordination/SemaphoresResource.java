@@ -1,101 +1,120 @@
 package dev.muster.protocol.rest.coordination;
 
+import static dev.muster.protocol.rest.binding.CurrentRequest.call;
+import static dev.muster.protocol.rest.coordination.CoordinationHttp.okIf;
+import static dev.muster.protocol.rest.coordination.CoordinationHttp.position;
+import static dev.muster.protocol.rest.coordination.CoordinationHttp.token;
+
+import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.sync.Claim;
 import dev.muster.coordination.sync.Kind;
+import dev.muster.coordination.sync.Standing;
 import dev.muster.coordination.sync.SyncKey;
 import dev.muster.core.Bytes;
-import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.Query;
-import dev.muster.protocol.http.RequestPath;
-import dev.muster.protocol.rest.discovery.InstanceBody;
+import dev.muster.protocol.rest.binding.Attribution;
+import dev.muster.protocol.rest.binding.PageParams;
+import dev.muster.protocol.rest.binding.Performs;
+import dev.muster.protocol.rest.binding.PollParams;
+import dev.muster.protocol.rest.binding.ReadParams;
+import dev.muster.protocol.rest.binding.StreamParams;
+import dev.muster.protocol.rest.coordination.CoordinationHttp.AcquireParams;
+import dev.muster.protocol.rest.coordination.CoordinationHttp.ReleaseParams;
+import dev.muster.protocol.rest.openapi.Events;
+import dev.muster.protocol.rest.openapi.Statuses;
+import dev.muster.protocol.rest.session.SessionSecrets;
+import dev.muster.service.Action;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.Versioned;
+import dev.muster.service.coordination.ClaimService;
+import dev.muster.service.coordination.ClaimService.ClaimsReleased;
+import dev.muster.service.coordination.SyncService;
+import dev.muster.service.coordination.SyncService.SemaphorePage;
+import dev.muster.service.coordination.SyncService.SyncConfigured;
+import dev.muster.service.coordination.SyncService.SyncDeleted;
+import dev.muster.service.coordination.SyncViews.Semaphore;
 import io.smallrye.mutiny.Uni;
-import io.vertx.ext.web.RoutingContext;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MediaType;
 import java.util.List;
-import java.util.Set;
-import java.util.SortedMap;
+import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.enums.ParameterIn;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jboss.resteasy.reactive.RestPath;
 import org.jspecify.annotations.Nullable;
 
-/** Semaphores: a number of permits, for as many at a time. */
 @Path("/api/v1/namespaces/{namespace}/semaphores")
 @Tag(name = "Coordination")
-@Produces(MediaType.APPLICATION_JSON)
 public class SemaphoresResource {
-  private final SyncRequests requests;
-  private final SyncViews views;
+  private final SyncService semaphores;
+  private final ClaimService claims;
 
-  SemaphoresResource(SyncRequests requests, SyncViews views) {
-    this.requests = requests;
-    this.views = views;
+  SemaphoresResource(SyncService semaphores, ClaimService claims) {
+    this.semaphores = semaphores;
+    this.claims = claims;
   }
 
-  /**
-   * How many permits a session wants.
-   *
-   * @param note what for, for people
-   */
-  public record SemaphoreClaim(@Nullable Long permits, @Nullable String note) {
-    static final SemaphoreClaim DEFAULT = new SemaphoreClaim(null, null);
+  public record SemaphorePath(@RestPath String namespace, @RestPath String semaphore) {
+    SyncKey key() {
+      return new SyncKey(NamespaceChecks.requireName(namespace), Kind.SEMAPHORE, semaphore);
+    }
   }
 
-  /** What is set of a semaphore. */
-  public record SemaphoreSettings(@Nullable Long permits, @Nullable Long lockDelaySeconds) {}
+  public record SemaphoreClaim(
+      @Schema(format = "int32", minimum = "1", maximum = "" + CoordinationLimits.PERMITS_MAX)
+          @Nullable Long permits,
+      @Schema(maxLength = CoordinationLimits.NOTE_BYTES_MAX) @Nullable String note) {
+    Claim claim() {
+      int count = permits == null ? 1 : SyncService.clampPermits(permits);
+      return new Claim(count, note == null ? "" : note, Bytes.EMPTY);
+    }
+  }
+
+  public record SemaphoreSettings(
+      @Schema(format = "int32", minimum = "1", maximum = "" + CoordinationLimits.PERMITS_MAX)
+          Long permits,
+      @Schema(format = "int32", minimum = "0", maximum = CoordinationHttp.DELAY_SECONDS_MAX)
+          @Nullable Long lockDelaySeconds) {}
+
+  public record PermitStatus(
+      String session, boolean held, @Nullable Long token, @Nullable Long position, long revision) {}
 
   @GET
-  @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
-  @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
   @Operation(
       operationId = "listSemaphores",
       summary = "Lists semaphores that are in use or configured (supports long polling)")
-  public Uni<HttpResult> list(@Context RoutingContext context) {
-    return views.list(context, Kind.SEMAPHORE);
+  public Uni<Versioned<SemaphorePage>> list(
+      @RestPath String namespace, @BeanParam PageParams page, @BeanParam PollParams poll) {
+    return semaphores.listSemaphores(call(), namespace, page.cursor(), poll.options());
   }
 
   @GET
   @Path("/{semaphore}")
-  @Parameter(name = Query.FROM, in = ParameterIn.QUERY)
   @Operation(
       operationId = "getSemaphore",
       summary = "Returns a semaphore's holders and waiters (supports long polling and SSE)")
-  public Uni<HttpResult> get(@Context RoutingContext context) {
-    return views.show(context, Kind.SEMAPHORE);
+  @APIResponseSchema(Semaphore.class)
+  @Events("`granted`, `gone` (`session`, `permits`, `token`), `queued`, `left`, `settings`")
+  public Uni<HttpResult> get(
+      @BeanParam SemaphorePath path, @BeanParam PollParams poll, @BeanParam StreamParams stream) {
+    return stream.isRequested()
+        ? semaphores
+            .watch(call(), path.key(), new ReadParams(poll.consistency()).options(), stream.after())
+            .map(HttpResult::events)
+        : semaphores.getSemaphore(call(), path.key(), poll.options()).flatMap(HttpResult::json);
   }
 
   @PUT
   @Path("/{semaphore}")
   @Operation(operationId = "putSemaphore", summary = "Sets a semaphore's number of permits")
-  @RequestBody(
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON,
-              schema = @Schema(implementation = SemaphoreSettings.class)))
-  public Uni<HttpResult> put(@Context RoutingContext context) {
-    Query.of(context, Set.of());
-    SyncKey key = SyncRequests.key(context, Kind.SEMAPHORE);
-    return Bodies.json(context, SemaphoreSettings.class)
-        .flatMap(
-            body -> {
-              if (body.permits() == null) {
-                throw InstanceBody.missing("permits", "the number of permits, at least 1");
-              }
-              return requests.configure(
-                  context, key, SyncRequests.settings(body.permits(), body.lockDelaySeconds()));
-            });
+  @Performs(Action.SEMAPHORE_PUT)
+  public Uni<Versioned<SyncConfigured>> put(@BeanParam SemaphorePath path, SemaphoreSettings body) {
+    return semaphores.configure(call(), path.key(), body.permits(), body.lockDelaySeconds());
   }
 
   @DELETE
@@ -103,47 +122,26 @@ public class SemaphoresResource {
   @Operation(
       operationId = "deleteSemaphore",
       summary = "Deletes an unused semaphore and its settings")
-  public Uni<HttpResult> delete(@Context RoutingContext context) {
-    return requests.delete(context, Kind.SEMAPHORE);
+  @Performs(Action.SEMAPHORE_DELETE)
+  public Uni<Versioned<SyncDeleted>> delete(@BeanParam SemaphorePath path) {
+    return semaphores.delete(call(), path.key());
   }
 
   @PUT
   @Path("/{semaphore}/claims/{session}")
-  @Parameter(name = SyncRequests.STAY, in = ParameterIn.QUERY)
   @Operation(
       operationId = "acquirePermits",
       summary = "Acquires semaphore permits for a session, optionally waiting",
       description = "Works like acquiring a lock. The body sets the number of permits (default 1).")
-  @RequestBody(
-      required = false,
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON,
-              schema = @Schema(implementation = SemaphoreClaim.class)))
-  @APIResponse(
-      responseCode = "200",
-      description = "The session holds the permits",
-      content = @Content(mediaType = MediaType.APPLICATION_JSON))
-  @APIResponse(
-      responseCode = "202",
-      description = "The session is waiting for the permits",
-      content = @Content(mediaType = MediaType.APPLICATION_JSON))
-  public Uni<HttpResult> acquire(@Context RoutingContext context) {
-    Query query = Query.of(context, Set.of(SyncRequests.STAY));
-    SyncKey key = SyncRequests.key(context, Kind.SEMAPHORE);
-    Uni<SortedMap<SyncKey, Claim>> body =
-        Bodies.optionalJson(context, SemaphoreClaim.class)
-            .map(
-                sent -> {
-                  SemaphoreClaim claim = sent == null ? SemaphoreClaim.DEFAULT : sent;
-                  return SyncRequests.single(
-                      key,
-                      new Claim(
-                          SyncRequests.permits(claim.permits() == null ? 1 : claim.permits()),
-                          claim.note() == null ? "" : claim.note(),
-                          Bytes.EMPTY));
-                });
-    return requests.claim(context, query, body, shape(context, key));
+  @Performs(Action.SEMAPHORE_PUT)
+  @APIResponseSchema(PermitStatus.class)
+  @Statuses(202)
+  public Uni<HttpResult> acquirePermits(
+      @BeanParam SemaphorePath path,
+      @BeanParam AcquireParams params,
+      @Nullable SemaphoreClaim body) {
+    Map<SyncKey, Claim> wanted = Map.of(path.key(), body == null ? Claim.of(1) : body.claim());
+    return params.acquire(claims, wanted).map(result -> respond(params.session(), result));
   }
 
   @GET
@@ -151,32 +149,31 @@ public class SemaphoresResource {
   @Operation(
       operationId = "getPermits",
       summary = "Returns whether a session holds or is waiting for permits")
-  @APIResponse(
-      responseCode = "200",
-      description = "The session holds the permits",
-      content = @Content(mediaType = MediaType.APPLICATION_JSON))
-  @APIResponse(
-      responseCode = "202",
-      description = "The session is waiting for the permits",
-      content = @Content(mediaType = MediaType.APPLICATION_JSON))
-  public Uni<HttpResult> claim(@Context RoutingContext context) {
-    SyncKey key = SyncRequests.key(context, Kind.SEMAPHORE);
-    return requests.standing(context, List.of(key), shape(context, key));
+  @APIResponseSchema(PermitStatus.class)
+  @Statuses({202, 409})
+  public Uni<HttpResult> getPermits(
+      @BeanParam SemaphorePath path, @RestPath String session, @BeanParam ReadParams read) {
+    return claims
+        .get(call(), List.of(path.key()), SessionSecrets.id(session), read.options())
+        .map(result -> respond(session, result));
   }
 
   @DELETE
   @Path("/{semaphore}/claims/{session}")
-  @Parameter(name = SyncRequests.TOKEN, in = ParameterIn.QUERY)
-  @Parameter(name = SyncRequests.FORCE, in = ParameterIn.QUERY)
   @Operation(
       operationId = "releasePermits",
       summary = "Releases a session's permits or cancels its wait. Operators can force this")
-  public Uni<HttpResult> release(@Context RoutingContext context) {
-    return requests.release(context, List.of(SyncRequests.key(context, Kind.SEMAPHORE)));
+  @Performs(Action.SEMAPHORE_DELETE)
+  @Statuses(412)
+  public Uni<Versioned<ClaimsReleased>> releasePermits(
+      @BeanParam SemaphorePath path, @BeanParam ReleaseParams params, @BeanParam Attribution by) {
+    return params.release(claims, List.of(path.key()), by);
   }
 
-  private static SyncRequests.Shape shape(RoutingContext context, SyncKey key) {
-    String session = RequestPath.of(context).segment(SyncRequests.SESSION);
-    return standing -> SyncRequests.answer(session, key, "token", standing);
+  private static HttpResult respond(String session, Versioned<Standing> result) {
+    Standing claim = result.get();
+    var status =
+        new PermitStatus(session, claim.isHeld(), token(claim), position(claim), claim.revision());
+    return okIf(claim.isHeld(), Versioned.at(result.revision(), status));
   }
 }

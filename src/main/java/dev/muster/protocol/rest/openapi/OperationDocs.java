@@ -43,8 +43,9 @@ final class OperationDocs {
     for (int status : statuses(operation, endpoint)) {
       responses.addAPIResponse(
           Integer.toString(status),
-          status == 201
-              ? success("Created").content(responses.getAPIResponse("200").getContent())
+          status == 201 || status == 202
+              ? success(status == 201 ? "Created" : "Accepted, but still waiting")
+                  .content(responses.getAPIResponse("200").getContent())
               : SharedComponents.response(status));
     }
   }

@@ -1,0 +1,102 @@
+package dev.muster.protocol.rest.coordination;
+
+import static dev.muster.protocol.rest.binding.CurrentRequest.call;
+import static dev.muster.protocol.rest.binding.CurrentRequest.context;
+
+import dev.muster.coordination.CoordinationLimits;
+import dev.muster.coordination.sync.Claim;
+import dev.muster.coordination.sync.Standing;
+import dev.muster.coordination.sync.SyncKey;
+import dev.muster.protocol.http.Headers;
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.rest.binding.Accepts;
+import dev.muster.protocol.rest.binding.ApiHeader;
+import dev.muster.protocol.rest.binding.Attribution;
+import dev.muster.protocol.rest.session.SessionSecrets;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.coordination.ClaimService;
+import dev.muster.service.coordination.ClaimService.ClaimOptions;
+import dev.muster.service.coordination.ClaimService.ClaimsReleased;
+import dev.muster.service.coordination.Participant;
+import io.smallrye.mutiny.Uni;
+import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.jboss.resteasy.reactive.RestPath;
+import org.jboss.resteasy.reactive.RestQuery;
+import org.jspecify.annotations.Nullable;
+
+/** The parameters and responses that the coordination resources share. */
+public final class CoordinationHttp {
+  static final String TOKEN = "Requires that the claim is held with this fencing token or term";
+  static final String DELAY_SECONDS_MAX = "" + CoordinationLimits.LOCK_DELAY_MILLIS_MAX / 1000;
+
+  private CoordinationHttp() {}
+
+  @Accepts({ApiHeader.SESSION_SECRET, ApiHeader.PREFER})
+  public record AcquireParams(
+      @RestPath String session,
+      @Parameter(description = "Keeps the session in the queue after the request ends") @RestQuery
+          boolean stay) {
+    Uni<Versioned<Standing>> acquire(ClaimService claims, Map<SyncKey, Claim> wanted) {
+      RoutingContext context = context();
+      Consumer<Runnable> onDisconnect =
+          task -> context.addEndHandler().onFailure(closed -> task.run());
+      return claims.acquire(
+          call(), wanted, participant(session), new ClaimOptions(timeout(), stay, onDisconnect));
+    }
+  }
+
+  @Accepts(ApiHeader.SESSION_SECRET_UNLESS_FORCED)
+  public record ReleaseParams(
+      @RestPath String session,
+      @Parameter(description = TOKEN) @RestQuery @Nullable Long token,
+      @Parameter(description = "Releases without the session's secret. Requires `admin`") @RestQuery
+          boolean force) {
+    Uni<Versioned<ClaimsReleased>> release(
+        ClaimService claims, List<SyncKey> keys, Attribution by) {
+      if (force) {
+        return claims.forceRelease(by.call(), keys, SessionSecrets.id(session), token);
+      }
+      if (by.author() != null || by.message() != null) {
+        throw ServiceException.invalidParameter(
+            "author", "and the parameter 'message' require 'force=true'");
+      }
+      return claims.release(call(), keys, participant(session), token);
+    }
+  }
+
+  /** The settings of a lock or an election. */
+  public record LockSettings(
+      @Schema(format = "int32", minimum = "0", maximum = DELAY_SECONDS_MAX)
+          @Nullable Long lockDelaySeconds) {}
+
+  static Participant participant(String session) {
+    return new Participant(SessionSecrets.id(session), SessionSecrets.of(context()));
+  }
+
+  static Duration timeout() {
+    return Duration.ofSeconds(Headers.strictWaitSeconds(context()));
+  }
+
+  /** Responds with 200 if the session got what it asked for, or 202 while it is queued. */
+  static HttpResult okIf(boolean granted, Versioned<?> result) {
+    return HttpResult.of(granted ? 200 : 202)
+        .withRevision(result.revision())
+        .withJson(result.get());
+  }
+
+  /** Returns the token of a claim on a single object, or null. */
+  static @Nullable Long token(Standing claim) {
+    return claim.tokens().size() == 1 ? claim.tokens().get(claim.tokens().firstKey()) : null;
+  }
+
+  static @Nullable Long position(Standing claim) {
+    return claim.isHeld() ? null : Long.valueOf(claim.position());
+  }
+}

@@ -1,0 +1,240 @@
+package dev.muster.service.coordination;
+
+import dev.muster.audit.Act;
+import dev.muster.audit.AuditTrail;
+import dev.muster.coordination.CoordinationLimits;
+import dev.muster.coordination.sync.Claim;
+import dev.muster.coordination.sync.Claims;
+import dev.muster.coordination.sync.Released;
+import dev.muster.coordination.sync.Standing;
+import dev.muster.coordination.sync.SyncKey;
+import dev.muster.core.Event;
+import dev.muster.core.Limits;
+import dev.muster.core.State;
+import dev.muster.ledger.Ledger;
+import dev.muster.ledger.UnavailableException;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ServiceOperation;
+import dev.muster.service.Versioned;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.Wait;
+import dev.muster.service.watch.WaitingCalls;
+import dev.muster.service.watch.WatchPoint;
+import dev.muster.session.SessionId;
+import dev.muster.watch.Changes;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Acquires and releases locks, leadership and permits. The keys of one call are of the same kind
+ * and namespace, and there is at least one.
+ */
+@Singleton
+public class ClaimService {
+  private final Claims claims;
+  private final Places places;
+  private final BlockingQueries queries;
+  private final WaitingCalls waiting;
+  private final Ledger ledger;
+
+  ClaimService(
+      Claims claims, Places places, BlockingQueries queries, WaitingCalls waiting, Ledger ledger) {
+    this.claims = claims;
+    this.places = places;
+    this.queries = queries;
+    this.waiting = waiting;
+    this.ledger = ledger;
+  }
+
+  /**
+   * How a claim waits.
+   *
+   * @param stay whether the session stays in the queue after the call ends
+   * @param onDisconnect registers a task to run if the response does not reach the client
+   */
+  public record ClaimOptions(Duration timeout, boolean stay, Consumer<Runnable> onDisconnect) {}
+
+  public record ClaimsReleased(
+      String session, List<String> released, List<String> notHeld, long revision) {}
+
+  public record Proclaimed(String name, long revision) {}
+
+  /** Acquires all of the claims or none. Fails at the timeout, unless the session stays queued. */
+  public Uni<Versioned<Standing>> acquire(
+      Call call, Map<SyncKey, Claim> wanted, Participant who, ClaimOptions options) {
+    List<SyncKey> keys = wanted.keySet().stream().sorted().toList();
+    return perform(call, SyncActions.of(keys.get(0)).put(), keys)
+        .run(() -> new Acquisition(call, keys, who, options).run(wanted));
+  }
+
+  /** Returns the session's tokens or its position in the queue. Fails if it has neither. */
+  public Uni<Versioned<Standing>> get(
+      Call call, List<SyncKey> keys, long session, ReadOptions options) {
+    Function<State, Standing> reader =
+        state -> {
+          NamespaceChecks.requireExists(state, keys.get(0).namespace());
+          return Claims.standing(state, keys, session);
+        };
+    return perform(call, Action.READ, keys).run(() -> queries.read(call, options, reader));
+  }
+
+  /** Releases claims or leaves their queues. Fails if a token is given and is stale. */
+  public Uni<Versioned<ClaimsReleased>> release(
+      Call call, List<SyncKey> keys, Participant who, @Nullable Long token) {
+    return perform(call, SyncActions.of(keys.get(0)).delete(), keys)
+        .run(
+            () ->
+                places
+                    .as(who, () -> claims.release(keys, who.session(), token))
+                    .map(done -> released(keys, who.session(), done)));
+  }
+
+  /** Releases another session's claims, and records that in the replicated audit trail. */
+  public Uni<Versioned<ClaimsReleased>> forceRelease(
+      Call call, List<SyncKey> keys, long session, @Nullable Long token) {
+    SyncKey first = keys.get(0);
+    Action action = SyncActions.of(first).forceRelease();
+    String subject =
+        "namespaces/%s/%s/%s"
+            .formatted(first.namespace(), first.kind().collection(), String.join(",", names(keys)));
+    return perform(call, action, keys)
+        .submit(
+            () -> {
+              Act act = call.act(action, subject, Map.of("session", SessionId.format(session)));
+              return claims.release(keys, session, token, state -> AuditTrail.record(state, act));
+            },
+            done -> released(keys, session, done));
+  }
+
+  /** Replaces the leader's proclamation. Fails if the session does not lead in the given term. */
+  public Uni<Versioned<Proclaimed>> proclaim(
+      Call call, SyncKey key, Participant who, @Nullable Long term, Claim claim) {
+    return perform(call, Action.ELECTION_PUT, List.of(key))
+        .run(
+            () ->
+                places
+                    .as(who, () -> claims.proclaim(key, who.session(), term, claim))
+                    .map(at -> Versioned.at(at, new Proclaimed(key.name(), at))));
+  }
+
+  private static ServiceOperation perform(Call call, Action action, List<SyncKey> keys) {
+    Limits.atMost("locks.together", keys.size(), CoordinationLimits.LOCKS_TOGETHER_MAX, "locks");
+    ServiceOperation operation = call.perform(action);
+    keys.forEach(key -> operation.requiring(action.verb(), Places.address(key.place())));
+    return operation;
+  }
+
+  private static Versioned<ClaimsReleased> released(
+      List<SyncKey> keys, long session, Released done) {
+    List<SyncKey> notHeld = keys.stream().filter(key -> !done.keys().contains(key)).toList();
+    return Versioned.at(
+        done.revision(),
+        new ClaimsReleased(
+            SessionId.format(session), names(done.keys()), names(notHeld), done.revision()));
+  }
+
+  private static List<String> names(List<SyncKey> keys) {
+    return keys.stream().map(SyncKey::name).toList();
+  }
+
+  /** One call to {@link #acquire}. It waits until the session's queue entry is deleted. */
+  private final class Acquisition extends Wait<State> {
+    private final Call call;
+    private final List<SyncKey> keys;
+    private final Participant who;
+    private final ClaimOptions options;
+
+    /** Tags the claim, so that this call does not withdraw one that a retry has taken over. */
+    private final long request;
+
+    private long queuedRevision;
+
+    Acquisition(Call call, List<SyncKey> keys, Participant who, ClaimOptions options) {
+      super(queries, call);
+      this.call = call;
+      this.keys = keys;
+      this.who = who;
+      this.options = options;
+      this.request =
+          options.stay ? Claim.NO_REQUEST : ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+    }
+
+    Uni<Versioned<Standing>> run(Map<SyncKey, Claim> wanted) {
+      boolean waits = !options.timeout.isZero();
+      if (waits) {
+        waiting.checkCapacity(call);
+      }
+      options.onDisconnect.accept(this::abandon);
+      SortedMap<SyncKey, Claim> tagged = new TreeMap<>();
+      wanted.forEach((key, claim) -> tagged.put(key, claim.by(request)));
+      return places
+          .as(who, () -> claims.claim(tagged, who.session(), waits || options.stay))
+          .flatMap(now -> waits && !now.isHeld() ? waitInQueue(now) : Uni.createFrom().item(now))
+          .map(now -> Versioned.at(ledger.local().revision(), now));
+    }
+
+    private Uni<Standing> waitInQueue(Standing queued) {
+      queuedRevision = queued.revision();
+      return start(options.timeout).onFailure().invoke(this::abandon).flatMap(this::conclude);
+    }
+
+    @Override
+    protected void await() {
+      watch(WatchPoint.node(keys.get(0).waiter(who.session())), queuedRevision);
+    }
+
+    @Override
+    protected void changed(WatchPoint point, Changes changes) {
+      if (changes instanceof Changes.Batch batch
+          && batch.events().stream().noneMatch(event -> event.type() == Event.Type.DELETED)) {
+        watch(point, batch.upTo()); // Another call of the session repeated the claim.
+      } else {
+        finish(latest());
+      }
+    }
+
+    @Override
+    protected State timedOut() {
+      return latest();
+    }
+
+    private Uni<Standing> conclude(State state) {
+      try {
+        Standing now = Claims.standing(state, keys, who.session());
+        if (now.isHeld() ? Claims.isKept(state, keys, who.session(), request) : options.stay) {
+          return Uni.createFrom().item(now);
+        }
+        if (waiting.isDraining()) {
+          return Uni.createFrom()
+              .failure(
+                  new UnavailableException(
+                      UnavailableException.Outcome.UNKNOWN,
+                      "This node is shutting down. The session keeps its place in the queue."
+                          + " Retry on another node or release the claim."));
+        }
+      } catch (RuntimeException claimGone) {
+        // Withdrawing reports the cause from a linearizable read.
+      }
+      return Uni.createFrom().completionStage(claims.withdraw(keys, who.session(), request));
+    }
+
+    /** Drops a claim that the client will not learn of. If this fails, it ends with the session. */
+    private void abandon() {
+      if (!options.stay) {
+        var unused = claims.abandon(keys, who.session(), request);
+      }
+    }
+  }
+}

@@ -1,0 +1,196 @@
+package dev.muster.service.coordination;
+
+import com.fasterxml.jackson.databind.util.RawValue;
+import dev.muster.coordination.Place;
+import dev.muster.coordination.recipe.Groups;
+import dev.muster.core.Bytes;
+import dev.muster.core.Event;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.Cursor;
+import dev.muster.service.Errors;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.ChangeStream;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.StateQuery;
+import dev.muster.service.watch.StreamEvent;
+import dev.muster.service.watch.WatchPoint;
+import dev.muster.session.SessionId;
+import dev.muster.watch.Scope;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.function.Consumer;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** Groups, whose memberships last as long as their sessions. */
+@Singleton
+public class GroupService {
+  private final Groups groups;
+  private final Places places;
+  private final BlockingQueries queries;
+
+  GroupService(Groups groups, Places places, BlockingQueries queries) {
+    this.groups = groups;
+    this.places = places;
+    this.queries = queries;
+  }
+
+  public record GroupSummary(String name, int members) {}
+
+  public record GroupPage(List<GroupSummary> groups, @Nullable String next) {}
+
+  public record GroupMember(
+      String id,
+      String session,
+      @Schema(description = "Any JSON, returned as it was sent") Object data,
+      long joinedMillis,
+      long joinedRevision,
+      long revision) {}
+
+  public record GroupDetail(
+      String name, long total, List<GroupMember> members, @Nullable String next) {}
+
+  public record MemberJoined(String id, String session, long revision) {}
+
+  public record MemberLeft(String id, long revision) {}
+
+  public Uni<Versioned<GroupPage>> list(
+      Call call, String namespace, Cursor cursor, ReadOptions options) {
+    return places.list(
+        call,
+        namespace,
+        Groups.COLLECTION,
+        options,
+        (state, all) -> cursor.page(all, GroupService::ifUsed, GroupPage::new));
+  }
+
+  public Uni<Versioned<GroupDetail>> get(
+      Call call, Place place, Cursor cursor, ReadOptions options) {
+    StateQuery<GroupDetail> query =
+        state -> {
+          Node group = place.find(state);
+          NavigableMap<String, Node> members = Places.children(group);
+          return Places.stableIfEmpty(
+              cursor.after().isEmpty() && members.isEmpty(),
+              Observation.ofSubtree(group, () -> detail(place, members, cursor))
+                  .slowIf(group != null && group.subtreeBytes() > Workers.INLINE_BYTES_MAX));
+        };
+    return places.poll(call, place, options, WatchPoint.subtree(place.path()), query);
+  }
+
+  public Uni<Versioned<ChangeStream>> watch(
+      Call call, Place place, ReadOptions options, long after) {
+    var point = new WatchPoint(Scope.CHILDREN, place.path());
+    var stream = new ChangeStream(queries, call, point, event -> describe(event, point.path()));
+    Consumer<State> check = state -> NamespaceChecks.requireExists(state, place.namespace());
+    return call.perform(Action.READ, Places.address(place))
+        .run(() -> stream.open(options, after, check));
+  }
+
+  public Uni<Versioned<GroupMember>> getMember(
+      Call call, Place place, String id, ReadOptions options) {
+    StateQuery<GroupMember> query =
+        state -> {
+          Groups.Member member = Groups.find(state, place, id);
+          return member == null
+              ? Observation.absent(() -> Errors.of(Groups.unknown(place, id)))
+              : Observation.of(member.modifiedRevision(), () -> member(member));
+        };
+    return places.poll(call, place, options, WatchPoint.node(Groups.member(place, id)), query);
+  }
+
+  /** Adds a member or replaces its data, which must be valid JSON. */
+  public Uni<Versioned<MemberJoined>> join(
+      Call call, Place place, String id, Participant who, String json) {
+    Groups.member(place, id); // Validates the id.
+    return call.perform(Action.GROUP_PUT, Places.address(place))
+        .run(
+            () ->
+                places
+                    .as(who, () -> groups.join(place, id, who.session(), Bytes.utf8(json)))
+                    .map(done -> joined(id, who, done)));
+  }
+
+  /** Removes a member. The secret must belong to the session that joined. */
+  public Uni<Versioned<MemberLeft>> leave(Call call, Place place, String id, String secret) {
+    Groups.member(place, id); // Validates the id.
+    return call.perform(Action.GROUP_DELETE, Places.address(place))
+        .run(
+            () ->
+                places
+                    .fresh()
+                    .map(state -> new Participant(owner(state, place, id), secret))
+                    .flatMap(who -> places.as(who, () -> groups.leave(place, id, who.session())))
+                    .map(revision -> Versioned.at(revision, new MemberLeft(id, revision))));
+  }
+
+  private static long owner(State state, Place place, String id) {
+    Groups.Member member = Groups.find(state, place, id);
+    if (member == null) {
+      throw Groups.unknown(place, id);
+    }
+    return member.session();
+  }
+
+  private static Versioned<MemberJoined> joined(String id, Participant who, Groups.Joined done) {
+    return Versioned.at(done.revision(), new MemberJoined(id, who.id(), done.modifiedRevision()))
+        .withVersion(done.modifiedRevision())
+        .createdIf(done.created());
+  }
+
+  private static @Nullable GroupSummary ifUsed(String name, Node node) {
+    return node.children().isEmpty() ? null : new GroupSummary(name, node.children().size());
+  }
+
+  private static GroupDetail detail(Place place, NavigableMap<String, Node> all, Cursor cursor) {
+    List<GroupMember> page = new ArrayList<>();
+    String next = null;
+    long bytes = 0;
+    for (Map.Entry<String, Node> each : all.tailMap(cursor.after(), false).entrySet()) {
+      bytes += each.getValue().data().length();
+      if (page.size() == cursor.limit()
+          || (bytes > RequestLimits.CONTENTS_BYTES_MAX && !page.isEmpty())) {
+        next = cursor.next(page.get(page.size() - 1).id());
+        break;
+      }
+      page.add(member(Groups.Member.of(each.getKey(), each.getValue())));
+    }
+    return new GroupDetail(place.name(), all.size(), page, next);
+  }
+
+  private static GroupMember member(Groups.Member member) {
+    return new GroupMember(
+        member.id(),
+        SessionId.format(member.session()),
+        new RawValue(member.data().utf8()),
+        member.joinedMillis(),
+        member.joinedRevision(),
+        member.modifiedRevision());
+  }
+
+  private static @Nullable StreamEvent describe(Event event, Path group) {
+    if (event.path().depth() != group.depth() + 1) {
+      return null; // The group's own node is created and deleted implicitly.
+    }
+    String id = event.path().name();
+    return switch (event.type()) {
+      case CREATED -> new StreamEvent("joined", member(Groups.Member.of(id, event.node())));
+      case DATA_CHANGED, ATTRIBUTES_CHANGED ->
+          new StreamEvent("changed", member(Groups.Member.of(id, event.node())));
+      case DELETED -> new StreamEvent("left", new MemberLeft(id, event.revision()));
+    };
+  }
+}

@@ -1,0 +1,17 @@
+package dev.muster.service.coordination;
+
+import dev.muster.session.SessionId;
+
+/** The session that a call acts for, and the secret that proves it may. */
+public record Participant(long session, String secret) {
+  /** Returns the session id as clients see it. */
+  public String id() {
+    return SessionId.format(session);
+  }
+
+  /** Omits the secret. */
+  @Override
+  public String toString() {
+    return id();
+  }
+}

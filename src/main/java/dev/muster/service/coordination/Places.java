@@ -1,0 +1,144 @@
+package dev.muster.service.coordination;
+
+import dev.muster.access.Address;
+import dev.muster.coordination.Place;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.ledger.Ledger;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.StateQuery;
+import dev.muster.service.watch.Wait;
+import dev.muster.service.watch.WatchPoint;
+import dev.muster.session.Sessions;
+import dev.muster.watch.Changes;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The reads, session checks and waits that all coordination services share. */
+@Singleton
+class Places {
+  private final BlockingQueries queries;
+  private final Sessions sessions;
+  private final Ledger ledger;
+
+  Places(BlockingQueries queries, Sessions sessions, Ledger ledger) {
+    this.queries = queries;
+    this.sessions = sessions;
+    this.ledger = ledger;
+  }
+
+  static Address address(Place place) {
+    return Addresses.namespace(place.namespace(), place.collection(), place.name());
+  }
+
+  static NavigableMap<String, Node> children(@Nullable Node node) {
+    return node == null ? Collections.emptyNavigableMap() : node.children();
+  }
+
+  static boolean isLarge(@Nullable Node node) {
+    return node != null && node.subtreeNodes() > RequestLimits.PAGE_ITEMS_MAX;
+  }
+
+  /** Keeps a poll waiting when the node of an empty queue or group is garbage-collected. */
+  static <T> Observation<T> stableIfEmpty(boolean empty, Observation<T> seen) {
+    return empty ? seen.withFingerprint(() -> new byte[0]) : seen;
+  }
+
+  /** Long-polls a collection. The function builds a page from the collection's nodes. */
+  <P> Uni<Versioned<P>> list(
+      Call call,
+      String namespace,
+      String collection,
+      ReadOptions options,
+      BiFunction<State, NavigableMap<String, Node>, P> page) {
+    Path path = Place.of(NamespaceChecks.requireName(namespace), collection);
+    StateQuery<P> query =
+        state -> {
+          Node all = state.tree().find(path);
+          return Observation.ofSubtree(all, () -> page.apply(state, children(all)))
+              .slowIf(isLarge(all));
+        };
+    return call.perform(Action.READ, Addresses.namespace(namespace, collection))
+        .run(() -> queries.poll(call, options, WatchPoint.subtree(path), in(namespace, query)));
+  }
+
+  /** Long-polls one object. */
+  <T> Uni<Versioned<T>> poll(
+      Call call, Place place, ReadOptions options, WatchPoint point, StateQuery<T> query) {
+    return call.perform(Action.READ, address(place))
+        .run(() -> queries.poll(call, options, point, in(place.namespace(), query)));
+  }
+
+  private static <T> StateQuery<T> in(String namespace, StateQuery<T> query) {
+    return state -> {
+      NamespaceChecks.requireExists(state, namespace);
+      return query.observe(state);
+    };
+  }
+
+  /** Verifies and renews the session, then runs the work. The result arrives on the event loop. */
+  <T> Uni<T> as(Participant who, Supplier<CompletionStage<T>> work) {
+    return Workers.resumeHere(
+        Uni.createFrom()
+            .completionStage(() -> sessions.keepAlive(who.session(), who.secret()))
+            .chain(() -> Uni.createFrom().completionStage(work)));
+  }
+
+  Uni<State> fresh() {
+    return Workers.resumeHere(Uni.createFrom().completionStage(ledger::fresh));
+  }
+
+  /**
+   * Returns a state that meets the condition or, at the timeout, the latest one.
+   *
+   * @param points where a state must change before the condition can hold
+   */
+  Uni<State> until(
+      Call call,
+      Duration timeout,
+      Predicate<State> condition,
+      Function<State, List<WatchPoint>> points) {
+    return new Wait<State>(queries, call) {
+      @Override
+      protected void await() {
+        State state = latest();
+        if (condition.test(state)) {
+          finish(state);
+        } else {
+          points.apply(state).forEach(point -> watch(point, state.revision()));
+        }
+      }
+
+      @Override
+      protected void changed(WatchPoint point, Changes changes) {
+        unwatchAll();
+        await();
+      }
+
+      @Override
+      protected State timedOut() {
+        return latest();
+      }
+    }.start(timeout);
+  }
+}

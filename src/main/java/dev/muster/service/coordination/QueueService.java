@@ -1,0 +1,245 @@
+package dev.muster.service.coordination;
+
+import dev.muster.coordination.CoordinationException;
+import dev.muster.coordination.Place;
+import dev.muster.coordination.Turns;
+import dev.muster.coordination.recipe.ItemQueue;
+import dev.muster.coordination.recipe.Queues;
+import dev.muster.core.Bytes;
+import dev.muster.core.Node;
+import dev.muster.core.State;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.Cursor;
+import dev.muster.service.Payload;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.StateQuery;
+import dev.muster.service.watch.Wait;
+import dev.muster.service.watch.WatchPoint;
+import dev.muster.session.SessionId;
+import dev.muster.watch.Changes;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Work queues. One session at a time holds an item, until it acknowledges or requeues it. */
+@Singleton
+public class QueueService {
+  private final Queues queues;
+  private final Places places;
+  private final BlockingQueries queries;
+  private final Turns consumers = new Turns();
+
+  QueueService(Queues queues, Places places, BlockingQueries queries) {
+    this.queues = queues;
+    this.places = places;
+    this.queries = queries;
+  }
+
+  public record QueueSummary(String name, int length, int held) {}
+
+  public record QueuePage(List<QueueSummary> queues, @Nullable String next) {}
+
+  public record ItemHolder(String session, long token, long sinceMillis) {}
+
+  public record QueueItemSummary(
+      long id, String contentType, int size, long addedMillis, @Nullable ItemHolder holder) {}
+
+  public record QueueDetail(
+      String name, int length, int held, List<QueueItemSummary> items, @Nullable String next) {}
+
+  /** An item's id is the revision that added it. */
+  public record ItemAdded(long id) {}
+
+  /** An item with its content: as text if it is UTF-8, otherwise in base64. */
+  public record QueueItem(
+      long id,
+      String contentType,
+      long addedMillis,
+      @Nullable String content,
+      @Nullable String contentBase64) {}
+
+  public record ItemTaken(QueueItem item, long token) {}
+
+  public record ItemReturned(String session, long token, boolean requeued, long revision) {}
+
+  public Uni<Versioned<QueuePage>> list(
+      Call call, String namespace, Cursor cursor, ReadOptions options) {
+    return places.list(
+        call,
+        namespace,
+        Queues.COLLECTION,
+        options,
+        (state, all) -> cursor.page(all, QueueService::ifUsed, QueuePage::new));
+  }
+
+  public Uni<Versioned<QueueDetail>> get(
+      Call call, Place place, Cursor cursor, ReadOptions options) {
+    StateQuery<QueueDetail> query =
+        state -> {
+          Node node = place.find(state);
+          ItemQueue queue = ItemQueue.of(node);
+          return Places.stableIfEmpty(
+              cursor.after().isEmpty() && queue.length() == 0,
+              Observation.ofSubtree(node, () -> detail(place, queue, cursor))
+                  .slowIf(Places.isLarge(node)));
+        };
+    return places.poll(call, place, options, WatchPoint.subtree(place.path()), query);
+  }
+
+  public Uni<Versioned<ItemAdded>> add(Call call, Place place, Bytes content, String contentType) {
+    return call.perform(Action.QUEUE_CREATE, Places.address(place))
+        .submit(
+            () -> call.fenced(queues, queues::over).add(place, content, contentType),
+            id -> Versioned.at(id, new ItemAdded(id)).createdIf(true));
+  }
+
+  /** Claims the oldest free item. Fails if there is none by the timeout. */
+  public Uni<Versioned<ItemTaken>> take(Call call, Place place, Participant who, Duration timeout) {
+    return call.perform(Action.QUEUE_PUT, Places.address(place))
+        .run(
+            () ->
+                places
+                    .as(who, () -> queues.take(place, who.session()))
+                    .onFailure(error -> isEmpty(error) && !timeout.isZero())
+                    .recoverWithUni(() -> new ItemWait(call, place, who.session()).take(timeout))
+                    .invoke(() -> call.markWaited(timeout))
+                    .map(QueueService::taken));
+  }
+
+  /** Removes the item that the session holds, or returns it to its position in the queue. */
+  public Uni<Versioned<ItemReturned>> acknowledge(
+      Call call, Place place, Participant who, long token, boolean requeue) {
+    Supplier<CompletionStage<Long>> write =
+        () ->
+            requeue
+                ? queues.requeue(place, who.session(), token)
+                : queues.acknowledge(place, who.session(), token);
+    return call.perform(Action.QUEUE_DELETE, Places.address(place))
+        .run(
+            () ->
+                places
+                    .as(who, write)
+                    .map(at -> Versioned.at(at, new ItemReturned(who.id(), token, requeue, at))));
+  }
+
+  /**
+   * Waits for an item. A new item wakes every consumer, so they take turns, and those that find it
+   * gone submit nothing.
+   */
+  private final class ItemWait extends Wait<Optional<Queues.Taken>> {
+    private final Place place;
+    private final long session;
+
+    ItemWait(Call call, Place place, long session) {
+      super(queries, call);
+      this.place = place;
+      this.session = session;
+    }
+
+    /** After a timeout, a last attempt finds an item claimed just then, or reports the error. */
+    Uni<Queues.Taken> take(Duration timeout) {
+      return start(timeout)
+          .flatMap(item -> item.isPresent() ? Uni.createFrom().item(item.get()) : claim());
+    }
+
+    private Uni<Queues.Taken> claim() {
+      return Uni.createFrom().completionStage(() -> queues.take(place, session));
+    }
+
+    @Override
+    protected void await() {
+      endWith(session);
+      State state = latest();
+      if (Queues.mayTake(state, place, session)) {
+        var turn = Uni.createFrom().completionStage(consumers.run(place.path(), this::attempt));
+        then(
+            Workers.resumeHere(turn),
+            item -> item.ifPresentOrElse(taken -> finish(item), this::await));
+      } else {
+        watch(WatchPoint.subtree(place.path()), state.revision());
+      }
+    }
+
+    private CompletableFuture<Optional<Queues.Taken>> attempt() {
+      if (!Queues.mayTake(latest(), place, session)) {
+        return CompletableFuture.completedFuture(Optional.empty());
+      }
+      return claim()
+          .map(Optional::of)
+          .onFailure(QueueService::isEmpty)
+          .recoverWithItem(Optional.empty())
+          .subscribeAsCompletionStage();
+    }
+
+    @Override
+    protected void changed(WatchPoint point, Changes changes) {
+      await();
+    }
+
+    @Override
+    protected Optional<Queues.Taken> timedOut() {
+      return Optional.empty();
+    }
+  }
+
+  private static boolean isEmpty(Throwable error) {
+    return error instanceof CoordinationException rejected
+        && rejected.reason() == CoordinationException.Reason.QUEUE_EMPTY;
+  }
+
+  private static Versioned<ItemTaken> taken(Queues.Taken taken) {
+    ItemQueue.Item item = taken.item();
+    Payload body = Payload.of(item.content());
+    var view =
+        new QueueItem(
+            item.id(),
+            item.contentType(),
+            item.addedMillis(),
+            body.content(),
+            body.contentBase64());
+    return Versioned.at(taken.revision(), new ItemTaken(view, taken.token()));
+  }
+
+  private static @Nullable QueueSummary ifUsed(String name, Node node) {
+    ItemQueue queue = ItemQueue.of(node);
+    return queue.length() == 0 ? null : new QueueSummary(name, queue.length(), queue.held());
+  }
+
+  private static QueueDetail detail(Place place, ItemQueue queue, Cursor cursor) {
+    Map<String, ItemQueue.Claim> claims = queue.claims();
+    List<QueueItemSummary> page = new ArrayList<>();
+    String last = "";
+    String next = null;
+    for (Map.Entry<String, Node> entry : queue.itemsAfter(cursor.after())) {
+      if (page.size() == cursor.limit()) {
+        next = cursor.next(last);
+        break;
+      }
+      ItemQueue.Item item = ItemQueue.item(entry);
+      ItemQueue.Claim claim = claims.get(item.key());
+      ItemHolder holder =
+          claim == null
+              ? null
+              : new ItemHolder(
+                  SessionId.format(claim.session()), claim.token(), claim.sinceMillis());
+      page.add(
+          new QueueItemSummary(
+              item.id(), item.contentType(), item.content().length(), item.addedMillis(), holder));
+      last = item.key();
+    }
+    return new QueueDetail(place.name(), queue.length(), queue.held(), page, next);
+  }
+}
