@@ -5,16 +5,15 @@ import dev.muster.core.Command;
 import dev.muster.core.Refusal;
 import dev.muster.core.Reply;
 import dev.muster.core.State;
+import dev.muster.ledger.ContentionException;
 import dev.muster.ledger.Ledger;
+import dev.muster.ledger.RetryLoop;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Read, decide, submit; and again when somebody was faster, a bounded number of times. What is
- * refused by looking at a state is refused only after looking at a fresh one: this node may be
- * behind.
- */
+/** Runs configuration writes in a {@link RetryLoop}, subject to the namespace's change rule. */
 public final class Writes {
   public static final int ATTEMPTS_MAX = 8;
 
@@ -71,48 +70,25 @@ public final class Writes {
   /** As {@link #run(Ledger, Function)}, of decisions that may take their time. */
   public static CompletableFuture<Outcome> run(
       Ledger ledger, int attemptsMax, Function<State, CompletableFuture<Decision>> decide) {
-    return new Run(ledger, attemptsMax, decide).attempt(ledger.local(), false, 1);
+    Function<State, CompletableFuture<Decision>> checked =
+        state -> decide.apply(state).thenApply(decision -> ChangeRule.enforce(state, decision));
+    return RetryLoop.<@Nullable Outcome>repeat(
+            attemptsMax, () -> attempt(ledger, checked), Objects::isNull)
+        .thenApply(
+            outcome ->
+                outcome != null
+                    ? outcome
+                    : new Outcome.Refused(
+                        Outcome.Reason.CONTENTION, ContentionException.message(attemptsMax)));
   }
 
-  private record Run(
-      Ledger ledger, int attemptsMax, Function<State, CompletableFuture<Decision>> decide) {
-
-    CompletableFuture<Outcome> attempt(State state, boolean fresh, int number) {
-      return decide
-          .apply(state)
-          .thenApply(decision -> ChangeRule.enforce(state, decision))
-          .thenCompose(
-              decision -> {
-                if (decision instanceof Decision.Submit submit) {
-                  return submit(submit, number);
-                }
-                return fresh
-                    ? CompletableFuture.completedFuture(((Decision.Answer) decision).outcome())
-                    : ledger.fresh().thenCompose(now -> attempt(now, true, number));
-              });
-    }
-
-    private CompletableFuture<Outcome> submit(Decision.Submit submit, int number) {
-      return ledger
-          .submit(submit.command())
-          .thenCompose(
-              reply -> {
-                Outcome outcome = submit.outcome().apply(reply);
-                if (outcome != null) {
-                  return CompletableFuture.completedFuture(outcome);
-                }
-                if (number >= attemptsMax) {
-                  return CompletableFuture.completedFuture(
-                      new Outcome.Refused(
-                          Outcome.Reason.CONTENTION,
-                          "The write conflicted with concurrent changes "
-                              + attemptsMax
-                              + " times in a row. Try again."));
-                }
-                // This node has applied what refused the attempt. What is answered all the same is
-                // answered by a fresh state, for there a ledger with fences looks at them.
-                return attempt(ledger.local(), false, number + 1);
-              });
-    }
+  private static CompletableFuture<@Nullable Outcome> attempt(
+      Ledger ledger, Function<State, CompletableFuture<Decision>> decide) {
+    return RetryLoop.decide(ledger, decide, Decision.Submit.class::isInstance)
+        .thenCompose(
+            decision ->
+                decision instanceof Decision.Submit submit
+                    ? ledger.submit(submit.command()).thenApply(submit.outcome())
+                    : CompletableFuture.completedFuture(((Decision.Answer) decision).outcome()));
   }
 }

@@ -49,9 +49,7 @@ public final class CoordinationException extends RuntimeException {
     /** No item is there that nobody has. */
     QUEUE_EMPTY,
     /** As many items are in it as may. */
-    QUEUE_FULL,
-    /** Others changed the same again and again while this was tried. */
-    CONTENTION
+    QUEUE_FULL
   }
 
   private final Reason reason;
@@ -92,12 +90,6 @@ public final class CoordinationException extends RuntimeException {
   public static CoordinationException unknownNamespace(String namespace) {
     return of(
         Reason.UNKNOWN_NAMESPACE, "Namespace '" + namespace + "' does not exist. Create it first.");
-  }
-
-  static CoordinationException contention(int attempts) {
-    return of(
-        Reason.CONTENTION,
-        "The write conflicted with concurrent changes " + attempts + " times in a row. Try again.");
   }
 
   public Reason reason() {

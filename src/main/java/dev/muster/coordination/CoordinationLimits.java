@@ -43,9 +43,6 @@ public final class CoordinationLimits {
   /** Those who enter one double barrier together. */
   public static final int BARRIER_MEMBERS_MAX = 1_000;
 
-  /** How often what was overtaken is tried again: by other nodes, for one node goes in turn. */
-  public static final int ATTEMPTS_MAX = 64;
-
   private static final Pattern NAME = Pattern.compile(NAME_PATTERN);
 
   private CoordinationLimits() {}

@@ -4,20 +4,14 @@ import dev.muster.core.Command;
 import dev.muster.core.Reply;
 import java.util.function.Function;
 
-/**
- * What to do, seen from one state.
- *
- * @param <T> the answer to whoever asked
- */
+/** What a write decides to do, given one state. */
 public sealed interface Step<T> {
-
-  /** Nothing: this is the answer. */
+  /** Returns a result without writing. */
   record Tell<T>(T answer) implements Step<T> {}
 
-  /**
-   * To submit this, guarded by what was seen.
-   *
-   * @param answer once it is done
-   */
+  /** Fails without writing. */
+  record Fail<T>(RuntimeException error) implements Step<T> {}
+
+  /** Submits a transaction that is guarded by the state, and converts its reply. */
   record Submit<T>(Command.Transact command, Function<Reply.Done, T> answer) implements Step<T> {}
 }

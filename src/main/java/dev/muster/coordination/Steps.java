@@ -3,18 +3,23 @@ package dev.muster.coordination;
 import dev.muster.core.Path;
 import dev.muster.core.Reply;
 import dev.muster.core.State;
+import dev.muster.ledger.ContentionException;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.RefusedException;
+import dev.muster.ledger.RetryLoop;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Read, decide, submit what is guarded by what was read; and again when others came in between.
- * What is told, or refused, without anything submitted is decided by a fresh state: this node may
- * be behind. Methods return at once, from any thread; futures end as {@link Ledger}'s do, and as
- * decisions throw.
+ * Runs writes in a {@link RetryLoop}, one at a time for each path. Thread-safe and non-blocking.
  */
 public final class Steps {
+  /** Only writes from other nodes can cause a retry. */
+  public static final int ATTEMPTS_MAX = 64;
+
   private final Ledger ledger;
   private final Turns turns;
   private final Outage outage;
@@ -32,7 +37,7 @@ public final class Steps {
     this.outage = outage;
   }
 
-  /** The same, submitting by way of another ledger, one with fences for example. */
+  /** Returns a copy that shares the queues but uses another ledger, such as a fenced one. */
   public Steps over(Ledger other) {
     return new Steps(other, turns, outage);
   }
@@ -42,67 +47,57 @@ public final class Steps {
   }
 
   /**
-   * Takes a step at a place. Whoever has waited for its turn while the cluster did not answer is
-   * told so when the turn comes; nothing was submitted then.
+   * Runs a write after those queued for the same path. Fails without submitting if the cluster was
+   * unavailable while it was queued.
    *
-   * @param decide called once or more often, on any thread; throws to refuse
+   * @param decide called at least once, on any thread; throws to reject the write
    */
   public <T> CompletableFuture<T> run(Path place, Function<State, Step<T>> decide) {
-    long cameNanos = outage.now();
-    return turns.run(
-        place, () -> outage.unlessOver(cameNanos, () -> attempt(ledger.local(), false, 1, decide)));
+    long queuedNanos = outage.now();
+    Supplier<CompletableFuture<T>> write =
+        () ->
+            RetryLoop.run(
+                ATTEMPTS_MAX, () -> new ContentionException(ATTEMPTS_MAX), () -> attempt(decide));
+    return turns.run(place, () -> outage.unlessOver(queuedNanos, write));
   }
 
-  private <T> CompletableFuture<T> attempt(
-      State state, boolean fresh, int number, Function<State, Step<T>> decide) {
-    Step<T> step;
-    try {
-      step = decide.apply(state);
-    } catch (RuntimeException refused) {
-      return fresh
-          ? CompletableFuture.failedFuture(refused)
-          : ledger.fresh().thenCompose(now -> attempt(now, true, number, decide));
-    }
-    if (step instanceof Step.Submit<T> submit) {
-      return submit(submit, number, decide);
-    }
-    return fresh
-        ? CompletableFuture.completedFuture(((Step.Tell<T>) step).answer())
-        : ledger.fresh().thenCompose(now -> attempt(now, true, number, decide));
-  }
-
-  private <T> CompletableFuture<T> submit(
-      Step.Submit<T> submit, int number, Function<State, Step<T>> decide) {
-    return ledger
-        .submit(submit.command())
+  private <T> CompletableFuture<@Nullable T> attempt(Function<State, Step<T>> decide) {
+    Function<State, CompletableFuture<Step<T>>> catching =
+        state -> {
+          try {
+            return CompletableFuture.completedFuture(decide.apply(state));
+          } catch (RuntimeException error) {
+            return CompletableFuture.completedFuture(new Step.Fail<>(error));
+          }
+        };
+    return RetryLoop.decide(ledger, catching, Step.Submit.class::isInstance)
         .thenCompose(
-            reply -> {
-              if (reply instanceof Reply.Done done) {
-                return CompletableFuture.completedFuture(submit.answer().apply(done));
+            step -> {
+              if (step instanceof Step.Fail<T> fail) {
+                throw fail.error();
               }
-              throwIfFinal((Reply.Refused) reply);
-              if (number >= CoordinationLimits.ATTEMPTS_MAX) {
-                return CompletableFuture.failedFuture(CoordinationException.contention(number));
-              }
-              // This node has applied what refused the attempt. What is told all the same is told
-              // by
-              // a fresh state, for there a ledger with fences looks at them.
-              return attempt(ledger.local(), false, number + 1, decide);
+              return step instanceof Step.Submit<T> submit
+                  ? ledger.submit(submit.command()).thenApply(reply -> result(submit, reply))
+                  : CompletableFuture.completedFuture(((Step.Tell<T>) step).answer());
             });
   }
 
-  /** Returns where another attempt may help: it meets what came in between, or says what is not. */
-  private static void throwIfFinal(Reply.Refused refused) {
-    switch (refused.why()) {
-      case NODE_EXISTS,
-          NO_NODE,
-          NO_PARENT,
-          NOT_EMPTY,
-          REVISION_CONFLICT,
-          VERSION_CONFLICT,
-          SUBTREE_CHANGED,
-          NO_SESSION -> {}
-      default -> throw new RefusedException(refused);
+  /** Returns null if a guard failed, so that the write is decided again. */
+  private static <T> @Nullable T result(Step.Submit<T> submit, Reply reply) {
+    if (reply instanceof Reply.Refused refused) {
+      return switch (refused.why()) {
+        case NODE_EXISTS,
+            NO_NODE,
+            NO_PARENT,
+            NOT_EMPTY,
+            REVISION_CONFLICT,
+            VERSION_CONFLICT,
+            SUBTREE_CHANGED,
+            NO_SESSION ->
+            null;
+        default -> throw new RefusedException(refused);
+      };
     }
+    return Objects.requireNonNull(submit.answer().apply((Reply.Done) reply));
   }
 }

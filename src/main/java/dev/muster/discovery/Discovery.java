@@ -13,6 +13,7 @@ import dev.muster.core.State;
 import dev.muster.discovery.check.AddressPolicy;
 import dev.muster.duty.Heartbeats;
 import dev.muster.ledger.Ledger;
+import dev.muster.ledger.RetryLoop;
 import dev.muster.session.SessionId;
 import dev.muster.session.Sessions;
 import java.util.ArrayList;
@@ -87,7 +88,8 @@ public final class Discovery {
    */
   public CompletableFuture<Registered> register(InstanceKey key, Registration registration) {
     policy.checkRegistration(registration.instance().address(), registration.checks());
-    return Attempts.run(
+    return RetryLoop.run(
+        DiscoveryLimits.ATTEMPTS_MAX,
         () -> DiscoveryException.contention(key),
         () ->
             registration.presence() instanceof Presence.Bound bound
@@ -125,8 +127,10 @@ public final class Discovery {
    */
   public CompletableFuture<Deregistered> deregister(
       InstanceKey key, @Nullable Long modifiedRevision) {
-    return Attempts.run(
-        () -> DiscoveryException.contention(key), () -> deregisterOnce(key, modifiedRevision));
+    return RetryLoop.run(
+        DiscoveryLimits.ATTEMPTS_MAX,
+        () -> DiscoveryException.contention(key),
+        () -> deregisterOnce(key, modifiedRevision));
   }
 
   // ---- register
@@ -136,7 +140,7 @@ public final class Discovery {
       InstanceKey key, Registration registration, @Nullable Session bound) {
     State state = ledger.local();
     if (!Namespaces.exists(state, key.namespace())) {
-      return Attempts.againIfFresh(
+      return RetryLoop.retryIfFound(
           ledger,
           fresh -> Namespaces.exists(fresh, key.namespace()),
           DiscoveryException.unknownNamespace(key.namespace()));
@@ -297,7 +301,7 @@ public final class Discovery {
         .thenApply(
             reply -> {
               if (!(reply instanceof Reply.Done done)) {
-                Attempts.throwIfFinal((Reply.Refused) reply);
+                DiscoveryException.throwUnlessConflict((Reply.Refused) reply);
                 return null;
               }
               if (session != null) {
@@ -320,12 +324,12 @@ public final class Discovery {
         creating,
         (opened, created) -> {
           if (opened instanceof Reply.Refused refused) {
-            Attempts.throwIfFinal(refused);
+            DiscoveryException.throwUnlessConflict(refused);
             return null;
           }
           if (created instanceof Reply.Refused refused) {
             endQuietly(open.id());
-            Attempts.throwIfFinal(refused);
+            DiscoveryException.throwUnlessConflict(refused);
             return null;
           }
           endOwnSession(start.before, start.state);
@@ -342,7 +346,7 @@ public final class Discovery {
         .thenApply(
             reply -> {
               if (!(reply instanceof Reply.Done done)) {
-                Attempts.throwIfFinal((Reply.Refused) reply);
+                DiscoveryException.throwUnlessConflict((Reply.Refused) reply);
                 return null;
               }
               endOwnSession(start.before, start.state);
@@ -387,7 +391,7 @@ public final class Discovery {
     State state = ledger.local();
     Node node = state.tree().find(key.path());
     if (node == null) {
-      return Attempts.againIfFresh(
+      return RetryLoop.retryIfFound(
           ledger,
           fresh -> fresh.tree().find(key.path()) != null,
           DiscoveryException.unknownInstance(key));
@@ -405,7 +409,7 @@ public final class Discovery {
                 if (modifiedRevision != null && refused.index() == guards.size() - 1) {
                   throw DiscoveryException.conflict(key, modifiedRevision, refused.actual());
                 }
-                Attempts.throwIfFinal(refused);
+                DiscoveryException.throwUnlessConflict(refused);
                 return null;
               }
               endOwnSession(node, state);

@@ -1,5 +1,8 @@
 package dev.muster.discovery;
 
+import dev.muster.core.Reply;
+import dev.muster.ledger.RefusedException;
+
 /** Discovery refuses what was asked. Nothing has happened. */
 public final class DiscoveryException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -36,6 +39,19 @@ public final class DiscoveryException extends RuntimeException {
     this.reason = reason;
     this.actual = actual;
     this.max = max;
+  }
+
+  /** Throws for a rejection that another attempt cannot avoid. */
+  static void throwUnlessConflict(Reply.Refused refused) {
+    switch (refused.why()) {
+      case NODE_EXISTS,
+          NO_NODE,
+          REVISION_CONFLICT,
+          VERSION_CONFLICT,
+          NO_SESSION,
+          SESSION_EXISTS -> {}
+      default -> throw new RefusedException(refused);
+    }
   }
 
   public Reason reason() {

@@ -3,6 +3,7 @@ package dev.muster.discovery;
 import dev.muster.core.Node;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
+import dev.muster.ledger.RetryLoop;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -70,15 +71,20 @@ public final class Draining {
   }
 
   private CompletableFuture<Drain> update(InstanceKey key, UnaryOperator<InstanceStatus> change) {
-    Drain known = find(ledger.local(), key);
-    // What this node does not know may have registered on another node a moment ago.
-    return known != null
-        ? attempt(key, known, change, 1)
-        : ledger.fresh().thenCompose(fresh -> attempt(key, registered(fresh, key), change, 1));
+    return RetryLoop.run(
+        DiscoveryLimits.ATTEMPTS_MAX,
+        () -> DiscoveryException.contention(key),
+        () -> {
+          Drain known = find(ledger.local(), key);
+          // The instance may have just registered on another node.
+          return known != null
+              ? attempt(key, known, change)
+              : ledger.fresh().thenCompose(fresh -> attempt(key, registered(fresh, key), change));
+        });
   }
 
-  private CompletableFuture<Drain> attempt(
-      InstanceKey key, Drain known, UnaryOperator<InstanceStatus> change, int number) {
+  private CompletableFuture<@Nullable Drain> attempt(
+      InstanceKey key, Drain known, UnaryOperator<InstanceStatus> change) {
     return verdicts
         .update(key, known.createdRevision(), change)
         .thenCompose(
@@ -86,19 +92,10 @@ public final class Draining {
               if (outcome == Verdicts.Outcome.WRITTEN) {
                 return CompletableFuture.completedFuture(registered(ledger.local(), key));
               }
-              // What this node has read may be old, whether that was no change or no instance.
+              // Nothing was written, possibly because the local state was stale.
               return ledger
                   .fresh()
-                  .thenCompose(
-                      fresh -> {
-                        Drain now = registered(fresh, key);
-                        if (now.equals(known)) {
-                          return CompletableFuture.completedFuture(now);
-                        }
-                        return number < DiscoveryLimits.ATTEMPTS_MAX
-                            ? attempt(key, now, change, number + 1)
-                            : CompletableFuture.failedFuture(DiscoveryException.contention(key));
-                      });
+                  .thenApply(fresh -> registered(fresh, key).equals(known) ? known : null);
             });
   }
 

@@ -72,7 +72,7 @@ public final class Hosts {
         .thenCompose(
             reply -> {
               if (reply instanceof Reply.Refused refused) {
-                Attempts.throwIfFinal(refused);
+                DiscoveryException.throwUnlessConflict(refused);
                 throw new IllegalStateException(refused.detail());
               }
               Guard mine = new Guard.Modified(path, ((Reply.Done) reply).revision());
@@ -92,7 +92,7 @@ public final class Hosts {
             reply -> {
               boolean wasThere = reply instanceof Reply.Done;
               if (reply instanceof Reply.Refused refused) {
-                Attempts.throwIfFinal(refused);
+                DiscoveryException.throwUnlessConflict(refused);
               }
               return tell(path.name(), null, new Guard.Absent(path))
                   .thenApply(

@@ -11,6 +11,7 @@ import dev.muster.core.Path;
 import dev.muster.core.Reply;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
+import dev.muster.ledger.RetryLoop;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
@@ -57,7 +58,8 @@ public final class Services {
       @Nullable Long demanded,
       UnaryOperator<ServiceSettings> change) {
     Path path = InstanceKey.servicePath(namespace, service);
-    return Attempts.run(
+    return RetryLoop.run(
+        DiscoveryLimits.ATTEMPTS_MAX,
         () -> DiscoveryException.contention(service),
         () -> changeOnce(namespace, path, demanded, change));
   }
@@ -69,7 +71,8 @@ public final class Services {
    */
   public CompletableFuture<Long> reset(String namespace, String service, @Nullable Long demanded) {
     Path path = InstanceKey.servicePath(namespace, service);
-    return Attempts.run(
+    return RetryLoop.run(
+        DiscoveryLimits.ATTEMPTS_MAX,
         () -> DiscoveryException.contention(service),
         () -> resetOnce(namespace, service, path.child(ServiceSettings.NODE), demanded));
   }
@@ -82,7 +85,7 @@ public final class Services {
     State state = ledger.local();
     Node services = state.tree().find(InstanceKey.namespacePath(namespace));
     if (services == null || !Namespaces.exists(state, namespace)) {
-      return Attempts.againIfFresh(
+      return RetryLoop.retryIfFound(
           ledger,
           fresh -> Namespaces.exists(fresh, namespace),
           DiscoveryException.unknownNamespace(namespace));
@@ -111,7 +114,7 @@ public final class Services {
         .thenApply(
             reply -> {
               if (!(reply instanceof Reply.Done done)) {
-                Attempts.throwIfFinal((Reply.Refused) reply);
+                DiscoveryException.throwUnlessConflict((Reply.Refused) reply);
                 return null;
               }
               long modified =
@@ -124,7 +127,7 @@ public final class Services {
       String namespace, String service, Path path, @Nullable Long demanded) {
     Node before = ledger.local().tree().find(path);
     if (before == null) {
-      return Attempts.againIfFresh(
+      return RetryLoop.retryIfFound(
           ledger,
           fresh -> fresh.tree().find(path) != null,
           DiscoveryException.unknownService(namespace, service));
@@ -137,7 +140,7 @@ public final class Services {
         .thenApply(
             reply -> {
               if (!(reply instanceof Reply.Done done)) {
-                Attempts.throwIfFinal((Reply.Refused) reply);
+                DiscoveryException.throwUnlessConflict((Reply.Refused) reply);
                 return null;
               }
               return done.revision();

@@ -9,6 +9,7 @@ import dev.muster.core.Reply;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.RefusedException;
+import dev.muster.ledger.RetryLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -85,15 +86,17 @@ public final class Verdicts {
       long createdRevision,
       List<Guard> further,
       UnaryOperator<InstanceStatus> change) {
-    return attempt(key, createdRevision, further, change, 1);
+    return RetryLoop.run(
+        DiscoveryLimits.ATTEMPTS_MAX,
+        () -> DiscoveryException.contention(key),
+        () -> attempt(key, createdRevision, further, change));
   }
 
-  private CompletableFuture<Outcome> attempt(
+  private CompletableFuture<@Nullable Outcome> attempt(
       InstanceKey key,
       long createdRevision,
       List<Guard> further,
-      UnaryOperator<InstanceStatus> change,
-      int number) {
+      UnaryOperator<InstanceStatus> change) {
     Update update = Update.of(ledger.local(), key, createdRevision, change);
     if (update == null) {
       return CompletableFuture.completedFuture(Outcome.GONE);
@@ -105,19 +108,15 @@ public final class Verdicts {
     guards.addAll(further);
     return ledger
         .submit(new Command.Transact(guards, List.of(update.change())))
-        .thenCompose(
+        .thenApply(
             reply -> {
               if (!(reply instanceof Reply.Refused refused)) {
-                return CompletableFuture.completedFuture(Outcome.WRITTEN);
+                return Outcome.WRITTEN;
               }
               return switch (refused.why()) {
-                case NO_NODE, NODE_EXISTS, REVISION_CONFLICT ->
-                    CompletableFuture.completedFuture(Outcome.GONE);
-                case VERSION_CONFLICT ->
-                    number < DiscoveryLimits.ATTEMPTS_MAX
-                        ? attempt(key, createdRevision, further, change, number + 1)
-                        : CompletableFuture.failedFuture(DiscoveryException.contention(key));
-                default -> CompletableFuture.failedFuture(new RefusedException(refused));
+                case NO_NODE, NODE_EXISTS, REVISION_CONFLICT -> Outcome.GONE;
+                case VERSION_CONFLICT -> null;
+                default -> throw new RefusedException(refused);
               };
             });
   }

@@ -49,7 +49,6 @@ final class CoordinationErrors {
       case MEMBERS_DIFFER -> ErrorCode.MEMBERS_DIFFER;
       case QUEUE_EMPTY -> ErrorCode.QUEUE_EMPTY;
       case QUEUE_FULL -> ErrorCode.QUEUE_FULL;
-      case CONTENTION -> ErrorCode.CONTENTION;
     };
   }
 }

@@ -7,6 +7,7 @@ import dev.muster.config.InvalidMetadataException;
 import dev.muster.config.secret.SecretException;
 import dev.muster.discovery.DiscoveryException;
 import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.ledger.ContentionException;
 import dev.muster.ledger.RefusedException;
 import dev.muster.session.SessionException;
 import dev.muster.tree.ReservedBranchException;
@@ -20,6 +21,9 @@ final class DomainErrors {
   static @Nullable ServiceException of(Throwable error) {
     if (error instanceof RefusedException refused) {
       return Errors.of(refused.refused());
+    }
+    if (error instanceof ContentionException) {
+      return new ServiceException(ErrorCode.CONTENTION, message(error));
     }
     if (error instanceof SessionException session) {
       return new ServiceException(

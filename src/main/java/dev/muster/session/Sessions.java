@@ -10,6 +10,7 @@ import dev.muster.core.State;
 import dev.muster.duty.Heartbeats;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.RefusedException;
+import dev.muster.ledger.RetryLoop;
 import dev.muster.ledger.UnavailableException;
 import java.security.SecureRandom;
 import java.util.List;
@@ -60,27 +61,28 @@ public final class Sessions {
             fault -> {
               throw SessionException.invalidOwner(PlainText.describe(owner, fault));
             });
-    return open(ttlMillis, owner, 1);
+    return RetryLoop.repeat(
+            OPEN_ATTEMPTS_MAX,
+            () -> {
+              Command.OpenSession open = newSession(ttlMillis, owner);
+              return ledger.submit(open).thenApply(reply -> new OpenAttempt(open, reply));
+            },
+            OpenAttempt::isIdTaken)
+        .thenApply(last -> last.opened(ttlMillis));
   }
 
-  private CompletableFuture<Opened> open(long ttlMillis, String owner, int attempt) {
-    Command.OpenSession open = newSession(ttlMillis, owner);
-    return ledger
-        .submit(open)
-        .thenCompose(
-            reply -> {
-              if (reply instanceof Reply.Refused refused) {
-                return refused.why() == Refusal.SESSION_EXISTS && attempt < OPEN_ATTEMPTS_MAX
-                    ? open(ttlMillis, owner, attempt + 1)
-                    : CompletableFuture.failedFuture(new RefusedException(refused));
-              }
-              return CompletableFuture.completedFuture(
-                  new Opened(
-                      open.id(),
-                      SessionSecret.format(open.secret()),
-                      ttlMillis,
-                      ((Reply.Done) reply).revision()));
-            });
+  private record OpenAttempt(Command.OpenSession open, Reply reply) {
+    boolean isIdTaken() {
+      return reply instanceof Reply.Refused refused && refused.why() == Refusal.SESSION_EXISTS;
+    }
+
+    Opened opened(long ttlMillis) {
+      if (reply instanceof Reply.Done done) {
+        return new Opened(
+            open.id(), SessionSecret.format(open.secret()), ttlMillis, done.revision());
+      }
+      throw new RefusedException((Reply.Refused) reply);
+    }
   }
 
   /** A command that opens a session under an id and with a secret that nobody can guess. */

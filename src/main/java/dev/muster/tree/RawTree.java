@@ -10,6 +10,7 @@ import dev.muster.core.Reply;
 import dev.muster.core.Stat;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.RefusedException;
+import dev.muster.ledger.RetryLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -56,24 +57,25 @@ public final class RawTree {
    */
   public CompletableFuture<Written> put(Wish wish) {
     refuseReserved(wish.path());
-    return put(wish, 1);
+    return RetryLoop.repeat(
+            ATTEMPTS_MAX,
+            () -> attempt(wish),
+            last -> last.reply instanceof Reply.Refused refused && helpsToTryAgain(wish, refused))
+        .thenApply(
+            last -> {
+              if (last.reply instanceof Reply.Done done) {
+                return written(wish, last.transact, last.before, done);
+              }
+              throw new RefusedException((Reply.Refused) last.reply);
+            });
   }
 
-  private CompletableFuture<Written> put(Wish wish, int attempt) {
+  private record PutAttempt(@Nullable Node before, Command.Transact transact, Reply reply) {}
+
+  private CompletableFuture<PutAttempt> attempt(Wish wish) {
     Node node = ledger.local().tree().find(wish.path());
     Command.Transact transact = transact(wish, node);
-    return ledger
-        .submit(transact)
-        .thenCompose(
-            reply -> {
-              if (reply instanceof Reply.Done done) {
-                return CompletableFuture.completedFuture(written(wish, transact, node, done));
-              }
-              Reply.Refused refused = (Reply.Refused) reply;
-              return attempt < ATTEMPTS_MAX && helpsToTryAgain(wish, refused)
-                  ? put(wish, attempt + 1)
-                  : CompletableFuture.failedFuture(new RefusedException(refused));
-            });
+    return ledger.submit(transact).thenApply(reply -> new PutAttempt(node, transact, reply));
   }
 
   private static Command.Transact transact(Wish wish, @Nullable Node node) {

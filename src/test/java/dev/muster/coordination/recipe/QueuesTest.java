@@ -188,11 +188,11 @@ class QueuesTest extends RecipeWorld {
 
   /**
    * Two nodes, each of which goes in turn, and overtakes the other. An item is two writes: so few
-   * cannot overtake anybody {@link CoordinationLimits#ATTEMPTS_MAX} times in a row.
+   * cannot overtake anybody {@link Steps#ATTEMPTS_MAX} times in a row.
    */
   @Test
   void nobodyGetsWhatAnotherHas() {
-    int items = CoordinationLimits.ATTEMPTS_MAX / 2 - 1;
+    int items = Steps.ATTEMPTS_MAX / 2 - 1;
     ExecutorService pool = Executors.newFixedThreadPool(4);
     try (LocalLedger shared = new LocalLedger(System::currentTimeMillis, pool)) {
       shared.submitElsewhere(
