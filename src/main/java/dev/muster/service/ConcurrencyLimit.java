@@ -1,6 +1,5 @@
 package dev.muster.service;
 
-import dev.muster.protocol.http.HttpResult;
 import io.smallrye.mutiny.Uni;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
@@ -23,7 +22,7 @@ public final class ConcurrencyLimit {
   }
 
   /** Gives the turn back however the work ends. */
-  public Uni<HttpResult> run(Supplier<Uni<HttpResult>> work) {
+  public <T> Uni<T> run(Supplier<Uni<T>> work) {
     if (!free.tryAcquire()) {
       throw new ServiceException(code, detail).header("Retry-After", "1");
     }

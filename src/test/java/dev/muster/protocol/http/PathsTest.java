@@ -38,6 +38,14 @@ class PathsTest {
     "/api/v1/namespaces/a/configs/%ED%A0%80, invalid-utf8",
     "/api/v1/namespaces/a%2Fb/configs/a, encoded-slash",
     "/api/v1/namespaces/a%2fb/configs/a, encoded-slash",
+    "/api/v1/namespaces/a%2Fb/configs/c, encoded-slash",
+    "/api/v1/namespaces/a/configs%2fb, encoded-slash",
+    "/api/v1/namespaces/a%2Fconfigs/configs/b%2Fc, encoded-slash",
+    "/api/v1/namespaces/a/configs/a%2F..%2Fb, dot-segment",
+    "/api/v1/namespaces/a/configs/a%2f%2e%2e%2fb, dot-segment",
+    "/api/v1/namespaces/a/configs/a%2F%2Fb, empty-segment",
+    "/api/v1/namespaces/a/configs/%2Fa, empty-segment",
+    "/api/v1/namespaces/a/configs/a%2F, empty-segment",
     "/api/v1/namespaces/a/configs/../secret, dot-segment",
     "/api/v1/namespaces/a/configs/./x, dot-segment",
     "/api/v1/namespaces/a/configs/%2e%2E/secret, dot-segment",
@@ -97,6 +105,30 @@ class PathsTest {
     for (String decoded : new String[] {"a b", "a+b", "a+b+", "100%25", "é/;", "a:b@c"}) {
       assertTrue(list.contains("\"name\":\"" + decoded + "\""), decoded + " in " + list);
     }
+  }
+
+  @Test
+  void generatedClientPublishesAndReadsWithEncodedSlashes() throws IOException {
+    String namespace = Http.namespace();
+    String head = " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n";
+    String written =
+        Http.raw(
+            "PUT "
+                + Http.item(namespace, "web%2Fa.yaml")
+                + head
+                + "Content-Type: application/octet-stream\r\nContent-Length: 4\r\n\r\na: 1");
+    assertTrue(written.contains("\"name\":\"web/a.yaml\""), written);
+    for (String name : new String[] {"web/a.yaml", "web%2Fa.yaml", "web%2fa.yaml"}) {
+      String read =
+          Http.raw(
+              "GET "
+                  + Http.item(namespace, name)
+                  + head
+                  + "Accept: application/octet-stream, */*, text/event-stream\r\n\r\n");
+      assertTrue(read.contains(": application/yaml\r\n"), read);
+      assertTrue(read.endsWith("\r\n\r\na: 1"), read);
+    }
+    assertEquals("unknown-item", code(get(Http.item(namespace, "web%252Fa.yaml"))));
   }
 
   @Test

@@ -60,3 +60,4 @@ public record ItemSearch(@Nullable String inName, @Nullable String inContent)
     return text != null && text.contains(wanted);
   }
 }
+// LEGACY

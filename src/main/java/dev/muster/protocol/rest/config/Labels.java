@@ -100,3 +100,4 @@ public final class Labels {
     return true;
   }
 }
+// LEGACY

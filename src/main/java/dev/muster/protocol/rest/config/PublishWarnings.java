@@ -113,3 +113,4 @@ public class PublishWarnings {
     return admission.has(context, new AccessRules.Need(verb, AccessRules.item(namespace, item)));
   }
 }
+// LEGACY

@@ -37,7 +37,7 @@ class ConfigPatchResourceTest {
   private static ValidatableResponse patch(String namespace, String item, String patch) {
     return given()
         .config(Http.AS_IS)
-        .contentType(ConfigPatchResource.MERGE_PATCH)
+        .contentType(ConfigItemResource.MERGE_PATCH)
         .body(patch.getBytes(StandardCharsets.UTF_8))
         .patch(Http.item(namespace, item))
         .then();
@@ -88,7 +88,7 @@ class ConfigPatchResourceTest {
         .patch(Http.item(namespace, "app.yaml"))
         .then()
         .statusCode(415)
-        .header("Accept-Patch", ConfigPatchResource.MERGE_PATCH);
+        .header("Accept-Patch", ConfigItemResource.MERGE_PATCH);
     patch(namespace, "app.yaml", "{\"a\":").statusCode(400).body("code", equalTo("invalid-json"));
     patch(namespace, "none", "{}").statusCode(404).body("code", equalTo("unknown-item"));
     patch(namespace, "app.toml", "{}")
@@ -102,14 +102,14 @@ class ConfigPatchResourceTest {
     given()
         .config(Http.AS_IS)
         .header("If-Match", "\"1\"")
-        .contentType(ConfigPatchResource.MERGE_PATCH)
+        .contentType(ConfigItemResource.MERGE_PATCH)
         .body("{\"port\":1}".getBytes(StandardCharsets.UTF_8))
         .patch(Http.item(namespace, "app.yaml"))
         .then()
         .statusCode(412);
     given()
         .config(Http.AS_IS)
-        .contentType(ConfigPatchResource.MERGE_PATCH)
+        .contentType(ConfigItemResource.MERGE_PATCH)
         .body("{}")
         .patch(Http.item(namespace, "app.yaml") + "?x=1")
         .then()

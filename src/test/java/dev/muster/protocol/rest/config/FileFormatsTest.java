@@ -120,7 +120,7 @@ class FileFormatsTest {
     put("/properties/a.yml?key=host", "db2").statusCode(200);
     given().delete(api + "/properties/a.yml?key=pool&line=8").then().statusCode(200);
     put("/properties/a.yml?key=debug&line=4", "true").statusCode(200);
-    send(ConfigPatchResource.MERGE_PATCH, "{\"pool\": 9}".getBytes(UTF_8))
+    send(ConfigItemResource.MERGE_PATCH, "{\"pool\": 9}".getBytes(UTF_8))
         .patch(api + "/configs/a.yml?line=5")
         .then()
         .statusCode(200);
@@ -150,7 +150,7 @@ class FileFormatsTest {
     put("/properties/a.yml?key=pool&line=3", "5").statusCode(422);
     put("/properties/a.yml?key=pool&line=99", "5").statusCode(422);
     get("/properties/a.yml?key=new").statusCode(404);
-    send(ConfigPatchResource.MERGE_PATCH, "[]".getBytes(UTF_8))
+    send(ConfigItemResource.MERGE_PATCH, "[]".getBytes(UTF_8))
         .patch(api + "/configs/a.yml?line=1")
         .then()
         .statusCode(422);

@@ -173,7 +173,7 @@ class SchemaResourceTest {
     schema(namespace, "app.yaml", PORT).statusCode(201);
     given()
         .config(Http.AS_IS)
-        .contentType(ConfigPatchResource.MERGE_PATCH)
+        .contentType(ConfigItemResource.MERGE_PATCH)
         .body("{\"port\":\"x\"}".getBytes(StandardCharsets.UTF_8))
         .patch(Http.item(namespace, "app.yaml"))
         .then()

@@ -6,11 +6,14 @@ import dev.muster.protocol.rest.config.ItemChanges;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.ServiceException;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Changes to be tried. */
+/** The changes to preview. */
 public record PreviewBody(
-    @Nullable List<@Nullable ItemChange> changes, @Nullable Boolean appNamedLayers) {
+    @Schema(maxItems = EffectiveLimits.PREVIEW_CHANGES_MAX)
+        @Nullable List<@Nullable ItemChange> changes,
+    @Nullable Boolean appNamedLayers) {
 
   /**
    * A change of an item.
@@ -19,7 +22,7 @@ public record PreviewBody(
    * @param content what it would hold; absent if it would be deleted
    */
   public record ItemChange(
-      @Nullable String item,
+      String item,
       @Nullable String contentType,
       @Nullable String content,
       @Nullable Boolean delete) {}

@@ -13,7 +13,6 @@ import dev.muster.protocol.rest.Fenced;
 import dev.muster.protocol.rest.Fencing;
 import dev.muster.protocol.rest.LongPolls;
 import dev.muster.protocol.rest.Look;
-import dev.muster.protocol.rest.config.ConfigItemResource;
 import dev.muster.protocol.rest.config.ConfigItemResource.Named;
 import dev.muster.protocol.rest.config.Contents;
 import dev.muster.protocol.rest.config.PublishWarnings;
@@ -178,11 +177,13 @@ public class HistoryResource {
   @APIResponse(
       responseCode = "200",
       description = "The item was rolled back, or already matched the release",
-      content = @Content(schema = @Schema(implementation = ConfigItemResource.ItemWritten.class)))
+      content =
+          @Content(schema = @Schema(implementation = dev.muster.service.config.ItemWritten.class)))
   @APIResponse(
       responseCode = "201",
       description = "The deleted item was restored",
-      content = @Content(schema = @Schema(implementation = ConfigItemResource.ItemWritten.class)))
+      content =
+          @Content(schema = @Schema(implementation = dev.muster.service.config.ItemWritten.class)))
   @Fenced
   public Uni<HttpResult> rollback(@Context RoutingContext context) {
     Named name = Named.of(context);

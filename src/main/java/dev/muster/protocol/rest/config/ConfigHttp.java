@@ -1,0 +1,52 @@
+package dev.muster.protocol.rest.config;
+
+import static dev.muster.protocol.rest.binding.CurrentRequest.context;
+
+import dev.muster.protocol.http.Headers;
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.ResponseCache;
+import dev.muster.protocol.rest.binding.PollParams;
+import dev.muster.protocol.rest.binding.ReadParams;
+import dev.muster.protocol.rest.binding.StreamParams;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.ServiceException;
+import dev.muster.service.config.ConfigStreamService.StreamOptions;
+import dev.muster.service.config.Tracking;
+import io.vertx.core.http.HttpMethod;
+import org.jspecify.annotations.Nullable;
+
+/** The HTTP conventions that the configuration resources share. */
+public final class ConfigHttp {
+  private ConfigHttp() {}
+
+  public static Tracking tracking(PollParams poll) {
+    return new Tracking(poll.view(), context().request().method() != HttpMethod.HEAD);
+  }
+
+  public static HttpResult markCanary(HttpResult response, boolean canary) {
+    return canary ? response.withHeader("Muster-Rollout", "true") : response;
+  }
+
+  /** Validates the length of a search parameter. */
+  public static @Nullable String searchText(String parameter, @Nullable String text) {
+    if (text != null && (text.isEmpty() || text.length() > RequestLimits.SEARCH_CHARS_MAX)) {
+      throw ServiceException.invalidParameter(
+          parameter, "must be 1 to " + RequestLimits.SEARCH_CHARS_MAX + " characters");
+    }
+    return text;
+  }
+
+  static StreamOptions streamOptions(
+      PollParams poll, StreamParams stream, boolean withContent, ResponseCache cache) {
+    return new StreamOptions(
+        new ReadParams(poll.consistency()).options(),
+        stream.after(),
+        withContent,
+        poll.view(),
+        CachingRenderer.json(cache));
+  }
+
+  static @Nullable String contentType() {
+    return Headers.single(context(), "Content-Type");
+  }
+}

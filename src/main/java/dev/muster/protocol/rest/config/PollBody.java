@@ -1,0 +1,71 @@
+package dev.muster.protocol.rest.config;
+
+import dev.muster.config.delivery.Watchlist;
+import dev.muster.core.Limits;
+import dev.muster.core.Path;
+import dev.muster.protocol.rest.binding.JsonBodyReader;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import dev.muster.service.config.ItemKey;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The request of a batch poll.
+ *
+ * @param revision the revision of the previous response; no older state is returned
+ */
+public record PollBody(
+    @Schema(maxItems = Watchlist.ITEMS_MAX) List<@Nullable PolledItem> items,
+    @Nullable Boolean content,
+    @Nullable Long revision) {
+  /** An item and the client's revision of it, which is 0 or omitted if it has none. */
+  public record PolledItem(String namespace, String name, @Nullable Long revision) {}
+
+  long minRevision() {
+    return requireRevision("revision", revision);
+  }
+
+  /** Validates the items and returns their revisions by path. */
+  SortedMap<Path, Long> known() {
+    JsonBodyReader.requireFields(this, "");
+    if (items.isEmpty()) {
+      throw new ServiceException(
+              ErrorCode.MISSING_FIELD, "The field 'items' must list at least one item to poll.")
+          .with("field", "items");
+    }
+    Limits.atMost("poll.items", items.size(), Watchlist.ITEMS_MAX, "items");
+    SortedMap<Path, Long> known = new TreeMap<>();
+    for (int i = 0; i < items.size(); i++) {
+      String field = "items[" + i + "]";
+      PolledItem item = items.get(i);
+      if (item == null) {
+        throw ServiceException.invalidField(field, "must be an object");
+      }
+      if (known.put(key(field, item).path(), requireRevision(field + ".revision", item.revision))
+          != null) {
+        throw ServiceException.invalidField(
+            field, "repeats item '" + item.name + "' of namespace '" + item.namespace + "'");
+      }
+    }
+    return known;
+  }
+
+  private static ItemKey key(String field, PolledItem item) {
+    try {
+      return new ItemKey(item.namespace, item.name);
+    } catch (ServiceException invalid) {
+      throw invalid.with("field", field + ".namespace");
+    }
+  }
+
+  private static long requireRevision(String field, @Nullable Long revision) {
+    if (revision != null && revision < 0) {
+      throw ServiceException.invalidField(field, "must be a revision (a non-negative integer)");
+    }
+    return revision == null ? 0 : revision;
+  }
+}

@@ -1,0 +1,125 @@
+package dev.muster.protocol.rest.config.effective;
+
+import dev.muster.config.effective.Client;
+import dev.muster.config.effective.EffectiveLimits;
+import dev.muster.service.ServiceException;
+import dev.muster.service.config.effective.AppQuery;
+import jakarta.ws.rs.DefaultValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.jboss.resteasy.reactive.RestPath;
+import org.jboss.resteasy.reactive.RestQuery;
+import org.jspecify.annotations.Nullable;
+
+/** The parameters that select an effective configuration and its format. */
+public record EffectiveParams(
+    @RestPath String namespace,
+    @RestPath String app,
+    @Parameter(description = "Comma-separated profiles. Later profiles override earlier ones")
+        @RestQuery
+        @Nullable String profile,
+    @Parameter(description = "The client's labels, for example `zone=a,tier=gold`") @RestQuery
+        @Nullable String labels,
+    @Parameter(description = "The output format. Only `json` includes the origin of each value")
+        @RestQuery
+        @Schema(enumeration = {"json", "properties", "yaml", "flat"})
+        @DefaultValue("json")
+        String as,
+    @Parameter(description = "`false` leaves references unresolved")
+        @RestQuery
+        @DefaultValue("true")
+        boolean resolve,
+    @Parameter(
+            description =
+                "Comma-separated items to use below the application's layers; `name?` is optional")
+        @RestQuery
+        @Nullable String items,
+    @Parameter(description = "File extensions of the application's layers, lowest first, or `none`")
+        @RestQuery
+        @Nullable String extensions) {
+  private static final Pattern EXTENSION_LIST = Pattern.compile("\\w[\\w.-]*(,\\w[\\w.-]*){0,15}");
+  private static final Pattern LABEL =
+      Pattern.compile(
+          "([A-Za-z0-9][A-Za-z0-9._/-]{0,%1$d})=([^,\\p{Cntrl}]{0,%2$d})"
+              .formatted(EffectiveLimits.NAME_CHARS_MAX - 1, EffectiveLimits.NAME_CHARS_MAX));
+
+  /** Returns whether the format includes origins. No other can say that a secret was left out. */
+  boolean detailed() {
+    return as.equals("json");
+  }
+
+  AppQuery query() {
+    return new AppQuery(
+        new Client(
+            namespace,
+            app,
+            parseProfiles(profile),
+            parseLabels(labels),
+            parseItems(items),
+            parseExtensions(extensions)),
+        resolve,
+        detailed());
+  }
+
+  private static List<String> parseProfiles(@Nullable String text) {
+    List<String> profiles = new ArrayList<>();
+    for (String profile : split(text)) {
+      if (!Client.isProfile(profile) || profiles.contains(profile)) {
+        throw ServiceException.invalidParameter(
+            "profile", "must be distinct comma-separated names, each " + Client.PROFILE_RULE);
+      }
+      profiles.add(profile);
+    }
+    if (profiles.size() > EffectiveLimits.PROFILES_MAX) {
+      throw ServiceException.invalidParameter(
+          "profile", "must have at most " + EffectiveLimits.PROFILES_MAX + " names");
+    }
+    return profiles;
+  }
+
+  private static SortedMap<String, String> parseLabels(@Nullable String text) {
+    SortedMap<String, String> labels = new TreeMap<>();
+    for (String label : split(text)) {
+      var matcher = LABEL.matcher(label);
+      if (!matcher.matches() || labels.put(matcher.group(1), matcher.group(2)) != null) {
+        throw ServiceException.invalidParameter(
+            "labels", "must be name=value pairs with distinct names, such as zone=a,tier=gold");
+      }
+    }
+    if (labels.size() > EffectiveLimits.LABELS_MAX) {
+      throw ServiceException.invalidParameter(
+          "labels", "must have at most " + EffectiveLimits.LABELS_MAX + " labels");
+    }
+    return labels;
+  }
+
+  private static List<String> parseItems(@Nullable String text) {
+    List<String> items = List.of(split(text));
+    if (items.contains("") || items.size() > EffectiveLimits.LAYERS_MAX) {
+      throw ServiceException.invalidParameter(
+          "items", "must be up to " + EffectiveLimits.LAYERS_MAX + " comma-separated item names");
+    }
+    return items;
+  }
+
+  private static List<String> parseExtensions(@Nullable String text) {
+    if (text == null) {
+      return Client.EXTENSIONS;
+    }
+    if (!EXTENSION_LIST.matcher(text).matches()) {
+      throw ServiceException.invalidParameter(
+          "extensions", "must be 'none' or up to 16 file extensions, such as yaml,properties");
+    }
+    return text.equals("none") ? List.of() : Stream.of(split(text)).distinct().toList();
+  }
+
+  private static String[] split(@Nullable String text) {
+    return text == null || text.isEmpty() ? new String[0] : text.split(",", -1);
+  }
+}

@@ -1,0 +1,316 @@
+package dev.muster.service.config;
+
+import dev.muster.access.Address;
+import dev.muster.access.TreeAddresses;
+import dev.muster.access.Verb;
+import dev.muster.config.Namespaces;
+import dev.muster.config.delivery.Watchlist;
+import dev.muster.config.delivery.Watchlist.Difference;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.Payload;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.config.Renderer.CacheKey;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Handoff;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.Wait;
+import dev.muster.service.watch.WatchPoint;
+import dev.muster.subscriber.Subscription;
+import dev.muster.watch.Changes;
+import dev.muster.watch.Scope;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Waits for a change to any of many items. The cost of waiting does not grow with the list: a long
+ * list watches namespaces instead of items, and looks up each change.
+ */
+@Singleton
+public class BatchPollService {
+  /** Authorizing or encoding more items needs a worker. */
+  private static final int INLINE_ITEMS_MAX = 128;
+
+  private static final int INLINE_COMPARISONS_MAX = 512;
+
+  /** A larger result would evict the encodings that other clients share. */
+  private static final int CACHED_ITEMS_MAX = 16;
+
+  /** The bytes reserved for what surrounds the items in a response. */
+  private static final int ENVELOPE_BYTES = 64;
+
+  private final BlockingQueries queries;
+  private final SecretAccess secrets;
+  private final DeliveryTracker tracker;
+
+  BatchPollService(BlockingQueries queries, SecretAccess secrets, DeliveryTracker tracker) {
+    this.queries = queries;
+    this.secrets = secrets;
+    this.tracker = tracker;
+  }
+
+  /**
+   * An item that differs from the caller's copy.
+   *
+   * @param rollout true for canary content
+   */
+  public record ChangedItem(
+      String namespace,
+      String name,
+      long revision,
+      @Nullable Boolean deleted,
+      @Nullable Boolean rollout,
+      @Nullable String contentType,
+      @Nullable Integer size,
+      @Nullable String content,
+      @Nullable String contentBase64) {}
+
+  /**
+   * The changed items, oldest change first.
+   *
+   * @param more whether items were left out to stay within the size limit
+   */
+  public record Batch<R>(List<R> changed, boolean more) {}
+
+  /**
+   * Returns the items that differ from the known revisions, or none at the timeout. Applies
+   * canaries and, with content, decrypts secrets and records deliveries.
+   */
+  public <R> Uni<Versioned<Batch<R>>> await(
+      Call call,
+      SortedMap<Path, Long> known,
+      boolean withContent,
+      ReadOptions options,
+      Renderer<ChangedItem, R> renderer) {
+    Poll<R> poll = new Poll<>(call, tracker.share(Watchlist.of(known)), withContent, renderer);
+    return call.perform(Action.BROWSE, Address.ALL).run(() -> poll.run(options));
+  }
+
+  private static List<WatchPoint> watchPoints(Watchlist list) {
+    if (list.size() <= RequestLimits.POLL_PATHS_MAX) {
+      return list.items().stream()
+          .flatMap(
+              path ->
+                  Stream.of(
+                      WatchPoint.node(path),
+                      WatchPoint.subtree(Rollouts.of(path.segment(1), Configs.name(path)))))
+          .toList();
+    }
+    List<Path> namespaces = list.namespaces();
+    Stream<Path> roots =
+        namespaces.size() <= RequestLimits.POLL_PATHS_MAX
+            ? namespaces.stream().flatMap(path -> Stream.of(path, Rollouts.of(path.segment(1))))
+            : Stream.of(Namespaces.CONFIG, Rollouts.ALL);
+    return roots.map(WatchPoint::subtree).toList();
+  }
+
+  private final class Poll<R> extends Wait<Versioned<Batch<R>>> {
+    private final Call call;
+    private final Watchlist list;
+    private final boolean withContent;
+    private final Renderer<ChangedItem, R> renderer;
+
+    /** The latest revision at which nothing differed. */
+    private long checked;
+
+    Poll(Call call, Watchlist list, boolean withContent, Renderer<ChangedItem, R> renderer) {
+      super(queries, call);
+      this.call = call;
+      this.list = list;
+      this.withContent = withContent;
+      this.renderer = renderer;
+    }
+
+    Uni<Versioned<Batch<R>>> run(ReadOptions options) {
+      return Handoff.run(
+          Workers.run(
+                  list.size() > INLINE_ITEMS_MAX,
+                  () -> {
+                    list.items().forEach(this::requireRead);
+                    return options.atLeast(list.newest());
+                  })
+              .flatMap(fresh -> queries.state(call, fresh))
+              .flatMap(
+                  state ->
+                      compare(state).map(found -> respondOrWait(state, found, options.timeout()))));
+    }
+
+    private void requireRead(Path item) {
+      call.require(Verb.READ, TreeAddresses.of(item.segments()));
+    }
+
+    private Uni<List<Difference>> compare(State state) {
+      return Workers.run(
+          list.size() > INLINE_COMPARISONS_MAX,
+          () -> list.differences(state, call.caller().recipient()));
+    }
+
+    private Uni<Versioned<Batch<R>>> respondOrWait(
+        State state, List<Difference> found, Duration timeout) {
+      checked = state.revision();
+      Uni<Versioned<Batch<R>>> result =
+          found.isEmpty() && !timeout.isZero() ? start(timeout) : respond(state, found);
+      if (timeout.isZero() && list.newest() == Watchlist.ABSENT) {
+        return result; // A one-off read is not a subscription.
+      }
+      return Uni.createFrom()
+          .deferred(
+              () -> {
+                Subscription subscription = tracker.poll(call, "", list);
+                return result
+                    .invoke(sent -> subscription.told(sent.revision()))
+                    .eventually(subscription::leave);
+              });
+    }
+
+    @Override
+    protected int weight() {
+      return Math.max(1, watchPoints(list).size() / 4);
+    }
+
+    @Override
+    protected void await() {
+      watchPoints(list).forEach(point -> watch(point, checked));
+    }
+
+    @Override
+    protected void changed(WatchPoint point, Changes changes) {
+      if (point.scope() == Scope.SUBTREE
+          && !Rollouts.isAt(point.path())
+          && changes instanceof Changes.Batch batch
+          && !list.concerns(batch)) {
+        watch(point, batch.upTo());
+        return;
+      }
+      unwatchAll();
+      State state = latest();
+      then(
+          compare(state),
+          found -> {
+            if (found.isEmpty()) {
+              checked = state.revision();
+              await();
+            } else {
+              call.reauthorize();
+              found.forEach(item -> requireRead(Configs.path(item.namespace(), item.name())));
+              then(respond(state, found), this::finish);
+            }
+          });
+    }
+
+    @Override
+    protected Versioned<Batch<R>> timedOut() {
+      return Versioned.at(checked, new Batch<>(List.of(), false));
+    }
+
+    private Uni<Versioned<Batch<R>>> respond(State state, List<Difference> found) {
+      boolean slow =
+          found.size() > INLINE_ITEMS_MAX
+              || found.stream().anyMatch(this::needsDecryption)
+              || found.stream().mapToLong(this::contentBytes).sum() > Workers.INLINE_BYTES_MAX;
+      return Workers.run(
+          slow, () -> Versioned.at(state.revision(), collect(state, found)).largeIf(slow));
+    }
+
+    private boolean needsDecryption(Difference change) {
+      Node item = change.item();
+      return withContent && item != null && ItemMetadata.isSecret(item.attributes());
+    }
+
+    private int contentBytes(Difference change) {
+      Node item = change.item();
+      return withContent && item != null ? item.data().length() : 0;
+    }
+
+    /** Collects as many items as fit, and at least one. */
+    private Batch<R> collect(State state, List<Difference> found) {
+      List<R> changed = new ArrayList<>();
+      long bytes = ENVELOPE_BYTES;
+      for (Difference change : found) {
+        R rendered =
+            renderer.render(
+                found.size() > CACHED_ITEMS_MAX ? null : cacheKey(change),
+                () -> describe(state, change));
+        bytes += Math.max(renderer.size(rendered), contentBytes(change)) + 1;
+        if (bytes > RequestLimits.CONTENTS_BYTES_MAX && !changed.isEmpty()) {
+          break;
+        }
+        changed.add(rendered);
+      }
+      // Only now: a denied secret fails the whole batch.
+      found.subList(0, changed.size()).forEach(this::recordDelivery);
+      return new Batch<>(changed, changed.size() < found.size());
+    }
+
+    private void recordDelivery(Difference change) {
+      if (withContent && change.item() != null) {
+        int index = list.indexOf(Configs.path(change.namespace(), change.name()).toString());
+        tracker.delivered(
+            call, change.namespace(), change.name(), list.revision(index), change.revision());
+      }
+    }
+
+    private @Nullable CacheKey cacheKey(Difference change) {
+      Node item = change.item();
+      return item == null || needsDecryption(change)
+          ? null
+          : new CacheKey(
+              "poll\n"
+                  + change.namespace()
+                  + '\n'
+                  + change.name()
+                  + '\n'
+                  + change.revision()
+                  + withContent,
+              item);
+    }
+
+    private ChangedItem describe(State state, Difference change) {
+      Node item = change.item();
+      if (item == null) {
+        return new ChangedItem(
+            change.namespace(),
+            change.name(),
+            change.revision(),
+            true,
+            null,
+            null,
+            null,
+            null,
+            null);
+      }
+      Content content = Content.of(item);
+      Payload payload = Payload.NONE;
+      if (withContent) {
+        content =
+            secrets.open(call, state, new ItemKey(change.namespace(), change.name()), content);
+        payload = Payload.of(content.data());
+      }
+      return new ChangedItem(
+          change.namespace(),
+          change.name(),
+          change.revision(),
+          null,
+          change.ofRollout() ? true : null,
+          content.type(),
+          content.data().length(),
+          payload.content(),
+          payload.contentBase64());
+    }
+  }
+}

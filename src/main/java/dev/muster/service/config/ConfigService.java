@@ -1,0 +1,349 @@
+package dev.muster.service.config;
+
+import dev.muster.config.history.Releases;
+import dev.muster.config.history.Releases.Release;
+import dev.muster.config.item.ConfigPages;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.format.Format;
+import dev.muster.format.FormatException;
+import dev.muster.format.Property;
+import dev.muster.format.edit.SingleProperty;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.Cursor;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.config.Renderer.CacheKey;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.StateQuery;
+import dev.muster.service.watch.WatchPoint;
+import dev.muster.subscriber.Followed;
+import dev.muster.subscriber.Subscription;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Reads configuration items. */
+@Singleton
+public class ConfigService {
+  private final BlockingQueries queries;
+  private final SecretAccess secrets;
+  private final DeliveryTracker tracker;
+
+  ConfigService(BlockingQueries queries, SecretAccess secrets, DeliveryTracker tracker) {
+    this.queries = queries;
+    this.secrets = secrets;
+    this.tracker = tracker;
+  }
+
+  public record ItemPage(
+      String namespace, List<Item> items, @Nullable String next, long revision) {}
+
+  public record Metadata(
+      String namespace,
+      String name,
+      String owner,
+      String description,
+      Map<String, String> labels,
+      @Nullable Boolean secret,
+      long revision) {}
+
+  public record ItemProperty(
+      String namespace,
+      String name,
+      String key,
+      String value,
+      String kind,
+      int line,
+      long revision) {}
+
+  /** A release. Its content is null if the caller already has it. */
+  public record ReleaseContent(long number, @Nullable Content content) {}
+
+  /**
+   * Returns the content that the caller should run: its canary if it has one, decrypted if it is
+   * secret. Records the delivery.
+   */
+  public Uni<Versioned<ConfigView>> get(
+      Call call, ItemKey key, ReadOptions options, Tracking tracking) {
+    Path path = key.path();
+    StateQuery<ConfigView> query =
+        new StateQuery<>() {
+          @Override
+          public Observation<ConfigView> observe(State state) {
+            Node published = find(state, key);
+            if (published == null) {
+              return Observation.absent(key::notFound);
+            }
+            Node selected =
+                Rollouts.shown(
+                    state, key.namespace(), key.name(), published, call.caller().recipient());
+            Content stored = Content.of(selected);
+            if (stored.isSealed()) {
+              SecretAccess.requireReveal(call, key);
+            }
+            long version = selected.stat().modifiedRevision();
+            return Observation.of(
+                    version,
+                    () -> {
+                      Content content = secrets.open(call, state, key, stored);
+                      if (tracking.delivers()) {
+                        long previous = options.known().stream().reduce(0L, Math::max);
+                        tracker.delivered(call, key.namespace(), key.name(), previous, version);
+                      }
+                      return new ConfigView(content, selected != published);
+                    })
+                .slowIf(stored.isSealed());
+          }
+
+          @Override
+          public List<WatchPoint> dependencies() {
+            return List.of(WatchPoint.subtree(Rollouts.of(key.namespace(), key.name())));
+          }
+        };
+    return call.perform(Action.READ, key.address())
+        .run(
+            () ->
+                queries.poll(
+                    call,
+                    options,
+                    WatchPoint.node(path),
+                    tracker.poll(
+                        call,
+                        tracking.view(),
+                        options,
+                        known -> Followed.item(path.toString(), known)),
+                    query));
+  }
+
+  /** Returns a release by its number. */
+  public Uni<Versioned<ReleaseContent>> release(
+      Call call, ItemKey key, long number, ReadOptions options) {
+    return readRelease(
+        call,
+        key,
+        options,
+        Long.toString(number),
+        state -> Releases.find(state, key.namespace(), key.name(), number));
+  }
+
+  /** Returns the release that was current at a time. */
+  public Uni<Versioned<ReleaseContent>> releaseAt(
+      Call call, ItemKey key, long epochMillis, ReadOptions options) {
+    return readRelease(
+        call,
+        key,
+        options,
+        "at that time",
+        state -> Releases.at(state, key.namespace(), key.name(), epochMillis));
+  }
+
+  private Uni<Versioned<ReleaseContent>> readRelease(
+      Call call,
+      ItemKey key,
+      ReadOptions options,
+      String which,
+      Function<State, @Nullable Release> finder) {
+    return read(
+        call,
+        key,
+        options,
+        state -> {
+          Release release = finder.apply(state);
+          if (release == null || release.action() == Releases.Action.DELETED) {
+            String reason =
+                release == null
+                    ? "has no retained release " + which
+                    : "was deleted by release " + release.number();
+            throw new ServiceException(
+                    ErrorCode.UNKNOWN_RELEASE, "Item '" + key.name() + "' " + reason + ".")
+                .at(state);
+          }
+          if (release.held().isSealed()) {
+            SecretAccess.requireReveal(call, key);
+          }
+          Content content =
+              options.known().contains(release.revision())
+                  ? null
+                  : secrets.open(call, state, key, release.held());
+          return Versioned.at(state.revision(), new ReleaseContent(release.number(), content))
+              .withVersion(release.revision());
+        });
+  }
+
+  /** Lists published items. The content of secrets is left out. */
+  public <R> Uni<Versioned<R>> list(
+      Call call,
+      String namespace,
+      ItemFilter filter,
+      boolean withContent,
+      Cursor cursor,
+      ReadOptions options,
+      String view,
+      Renderer<ItemPage, R> renderer) {
+    Path folder = ConfigPages.folder(NamespaceChecks.requireName(namespace), filter.prefix());
+    StateQuery<R> query =
+        state -> {
+          NamespaceChecks.requireExists(state, namespace);
+          Node node = state.tree().find(folder);
+          long version = state.tree().subtreeRevision(folder);
+          Supplier<ItemPage> build =
+              () -> {
+                ConfigPages.Page page =
+                    ConfigPages.page(state, filter.select(namespace, cursor, withContent));
+                return new ItemPage(
+                    namespace,
+                    page.items().stream()
+                        .map(item -> Item.of(item.name(), item.node(), item.node(), withContent))
+                        .toList(),
+                    page.more() ? cursor.next(page.last()) : null,
+                    version);
+              };
+          CacheKey key =
+              node == null || filter.isSearch()
+                  ? null
+                  : new CacheKey("list\n" + withContent + cursor.limit() + "\n" + cursor, node);
+          return Observation.of(version, () -> renderer.render(key, build))
+              .slowIf(node != null && filter.isSlow(node, withContent));
+        };
+    return call.perform(Action.READ, Addresses.itemPrefix(namespace, filter.prefix()))
+        .run(
+            () -> {
+              Subscription subscription =
+                  cursor.after().isEmpty()
+                      ? tracker.poll(
+                          call,
+                          view,
+                          options,
+                          known -> DeliveryTracker.prefix(namespace, filter.prefix(), known))
+                      : Subscription.NONE;
+              return queries.poll(call, options, WatchPoint.subtree(folder), subscription, query);
+            });
+  }
+
+  public Uni<Versioned<Metadata>> metadata(Call call, ItemKey key, ReadOptions options) {
+    StateQuery<Metadata> query =
+        state -> {
+          Node item = find(state, key);
+          if (item == null) {
+            return Observation.absent(key::notFound);
+          }
+          ItemMetadata stored = ItemMetadata.of(item.attributes());
+          long version = item.stat().modifiedRevision();
+          return Observation.of(
+              version,
+              () ->
+                  new Metadata(
+                      key.namespace(),
+                      key.name(),
+                      stored.owner(),
+                      stored.description(),
+                      stored.labels(),
+                      stored.isSecret() ? true : null,
+                      version));
+        };
+    return call.perform(Action.READ, key.address())
+        .run(() -> queries.poll(call, options, WatchPoint.node(key.path()), query));
+  }
+
+  /**
+   * Returns a property of the published content. A line other than 0 selects one of several
+   * documents.
+   */
+  public Uni<Versioned<ItemProperty>> property(
+      Call call, ItemKey key, String name, int line, ReadOptions options) {
+    return read(
+        call,
+        key,
+        options,
+        state -> {
+          Node item = find(state, key);
+          if (item == null) {
+            throw key.notFound().at(state);
+          }
+          Property found =
+              findProperty(
+                  state, key.name(), secrets.open(call, state, key, Content.of(item)), name, line);
+          long version = item.stat().modifiedRevision();
+          String kind = found.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
+          return Versioned.at(
+                  state.revision(),
+                  new ItemProperty(
+                      key.namespace(),
+                      key.name(),
+                      found.key(),
+                      found.value(),
+                      kind,
+                      found.line(),
+                      version))
+              .withVersion(version)
+              .largeIf(found.value().length() > Workers.INLINE_BYTES_MAX);
+        });
+  }
+
+  private static Property findProperty(
+      State state, String item, Content content, String name, int line) {
+    Format format = content.format(item);
+    if (!format.isStructured()) {
+      throw new ServiceException(
+              ErrorCode.UNSUPPORTED_FORMAT,
+              "Item '" + item + "' is " + content.type() + ", which has no properties.")
+          .with("format", format.contentType())
+          .at(state);
+    }
+    try {
+      return content
+          .documents(item)
+          .forKey(name, line)
+          .flatMap(document -> SingleProperty.get(document, name))
+          .orElseThrow(
+              () ->
+                  new ServiceException(
+                          ErrorCode.UNKNOWN_PROPERTY,
+                          "Item '" + item + "' has no property '" + name + "'.")
+                      .at(state));
+    } catch (FormatException e) {
+      throw new ServiceException(ErrorCode.UNSUPPORTED_FORMAT, String.valueOf(e.getMessage()))
+          .with("problems", e.problems())
+          .at(state);
+    }
+  }
+
+  /** Reads on a worker, because the reader may decrypt and parse. */
+  private <T> Uni<Versioned<T>> read(
+      Call call, ItemKey key, ReadOptions options, Function<State, Versioned<T>> reader) {
+    key.path(); // Validates the name.
+    return call.perform(Action.READ, key.address())
+        .run(
+            () ->
+                queries
+                    .state(call, options)
+                    .invoke(state -> NamespaceChecks.requireExists(state, key.namespace()))
+                    .flatMap(state -> Workers.run(true, () -> reader.apply(state))));
+  }
+
+  private static @Nullable Node find(State state, ItemKey key) {
+    Node item = Configs.find(state, key.namespace(), key.name());
+    if (item == null) {
+      NamespaceChecks.requireExists(state, key.namespace());
+    }
+    return item;
+  }
+}

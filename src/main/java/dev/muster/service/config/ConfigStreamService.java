@@ -1,0 +1,127 @@
+package dev.muster.service.config;
+
+import dev.muster.config.item.ConfigPages;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.rollout.Audience;
+import dev.muster.config.rollout.CanaryFeed;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.core.Event;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.ledger.Ledger;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.Versioned;
+import dev.muster.service.config.Renderer.CacheKey;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.ChangeStream;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.StreamEvent;
+import dev.muster.service.watch.WatchPoint;
+import dev.muster.subscriber.Followed;
+import dev.muster.subscriber.Kind;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Streams item changes. An identified client gets its canaries, and its deliveries are recorded.
+ */
+@Singleton
+public class ConfigStreamService {
+  private final Ledger ledger;
+  private final BlockingQueries queries;
+  private final DeliveryTracker tracker;
+
+  ConfigStreamService(Ledger ledger, BlockingQueries queries, DeliveryTracker tracker) {
+    this.ledger = ledger;
+    this.queries = queries;
+    this.tracker = tracker;
+  }
+
+  /**
+   * Where a stream starts and what its events contain.
+   *
+   * @param after the revision to resume after, or -1 to start now
+   */
+  public record StreamOptions(
+      ReadOptions read, long after, boolean withContent, String view, Renderer<Item, ?> renderer) {}
+
+  public record ItemDeleted(String name, long revision) {}
+
+  public Uni<Versioned<ChangeStream>> watch(Call call, ItemKey key, StreamOptions options) {
+    return call.perform(Action.READ, key.address())
+        .run(
+            () ->
+                open(
+                    call,
+                    WatchPoint.node(key.path()),
+                    key.name()::equals,
+                    Followed.item(key.path().toString(), options.after),
+                    options));
+  }
+
+  public Uni<Versioned<ChangeStream>> watchPrefix(
+      Call call, String namespace, String prefix, StreamOptions options) {
+    Path folder = ConfigPages.folder(NamespaceChecks.requireName(namespace), prefix);
+    return call.perform(Action.READ, Addresses.itemPrefix(namespace, prefix))
+        .run(
+            () ->
+                open(
+                    call,
+                    WatchPoint.subtree(folder),
+                    name -> name.startsWith(prefix),
+                    DeliveryTracker.prefix(namespace, prefix, options.after),
+                    options));
+  }
+
+  private Uni<Versioned<ChangeStream>> open(
+      Call call,
+      WatchPoint point,
+      Predicate<String> watched,
+      @Nullable Followed target,
+      StreamOptions options) {
+    String namespace = point.path().segment(1);
+    Audience.Recipient recipient = call.caller().recipient();
+    return new ChangeStream(
+            queries, call, point, event -> describe(call, namespace, watched, event, options))
+        .through(
+            feed ->
+                recipient.isIdentified()
+                    ? new CanaryFeed(ledger, feed, namespace, watched, recipient, options.after)
+                    : feed)
+        .trackedBy(tracker.subscribe(call, Kind.STREAM, options.view, target))
+        .open(
+            options.read, options.after, state -> NamespaceChecks.requireExists(state, namespace));
+  }
+
+  private @Nullable StreamEvent describe(
+      Call call, String namespace, Predicate<String> watched, Event event, StreamOptions options) {
+    String name =
+        Rollouts.isAt(event.path()) ? Rollouts.item(event.path()) : Configs.name(event.path());
+    if (name.isEmpty() || !watched.test(name)) {
+      return null;
+    }
+    return switch (Configs.happening(event)) {
+      case PUT -> new StreamEvent("put", put(call, namespace, name, event, options));
+      case DELETED -> new StreamEvent("delete", new ItemDeleted(name, event.revision()));
+      case NOTHING -> null;
+    };
+  }
+
+  private Object put(Call call, String namespace, String name, Event event, StreamOptions options) {
+    Node node = event.node();
+    Node published =
+        Rollouts.isAt(event.path()) ? Configs.find(ledger.local(), namespace, name) : null;
+    if (options.withContent && !ItemMetadata.isSecret(node.attributes())) {
+      tracker.delivered(call, namespace, name, 0, node.stat().modifiedRevision());
+    }
+    return options.renderer.render(
+        options.withContent ? new CacheKey("event\n" + event.path(), node) : null,
+        () -> Item.of(name, published == null ? node : published, node, options.withContent));
+  }
+}

@@ -1,0 +1,53 @@
+package dev.muster.service.config;
+
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.core.Node;
+import dev.muster.service.Payload;
+import java.time.Instant;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An item in a list or a stream.
+ *
+ * @param secret true for a secret, whose content is never included
+ * @param rollout true for canary content in a stream
+ */
+public record Item(
+    String name,
+    String contentType,
+    int size,
+    long revision,
+    String created,
+    String modified,
+    String owner,
+    String description,
+    Map<String, String> labels,
+    @Nullable Boolean secret,
+    @Nullable String content,
+    @Nullable String contentBase64,
+    @Nullable Boolean rollout) {
+  /** Describes an item with the content of a node: its own, or a rollout's. */
+  static Item of(String name, Node item, Node node, boolean withContent) {
+    ItemMetadata metadata = ItemMetadata.of(item.attributes());
+    Payload payload =
+        withContent && !ItemMetadata.isSecret(node.attributes())
+            ? Payload.of(node.data())
+            : Payload.NONE;
+    return new Item(
+        name,
+        Configs.contentType(node),
+        node.data().length(),
+        node.stat().modifiedRevision(),
+        Instant.ofEpochMilli(item.stat().createdMillis()).toString(),
+        Instant.ofEpochMilli(node.stat().modifiedMillis()).toString(),
+        metadata.owner(),
+        metadata.description(),
+        metadata.labels(),
+        metadata.isSecret() ? true : null,
+        payload.content(),
+        payload.contentBase64(),
+        node == item ? null : true);
+  }
+}

@@ -1,0 +1,137 @@
+package dev.muster.service.config;
+
+import dev.muster.config.Outcome;
+import dev.muster.config.Precondition;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.MetadataChange;
+import dev.muster.core.Bytes;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.Deleted;
+import dev.muster.service.Versioned;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** Writes configuration items. Results warn about effective configurations that a write breaks. */
+@Singleton
+public class PublishService {
+  private final Configs configs;
+  private final PublishWarnings warnings;
+
+  PublishService(Configs configs, PublishWarnings warnings) {
+    this.configs = configs;
+    this.warnings = warnings;
+  }
+
+  /** Creates or replaces an item. For {@link Content#TYPE_DEFAULT}, the name decides the type. */
+  public Uni<Versioned<ItemWritten>> publish(
+      Call call,
+      ItemKey key,
+      String type,
+      Bytes data,
+      MetadataChange metadata,
+      Precondition precondition) {
+    return write(
+        call,
+        Action.CONFIG_PUT,
+        key,
+        false,
+        () ->
+            SecretAccess.writer(call, key, configs)
+                .put(
+                    key.namespace(),
+                    key.name(),
+                    Content.of(type, key.name(), data),
+                    metadata,
+                    call.publication(),
+                    precondition));
+  }
+
+  /** Applies a JSON merge patch. A line other than 0 selects one of several documents. */
+  public Uni<Versioned<ItemWritten>> patch(
+      Call call, ItemKey key, byte[] patch, int line, Precondition precondition) {
+    return write(
+        call,
+        Action.CONFIG_PUT,
+        key,
+        true,
+        () ->
+            SecretAccess.writer(call, key, configs)
+                .patch(key.namespace(), key.name(), patch, line, call.publication(), precondition));
+  }
+
+  public Uni<Versioned<ItemWritten>> setProperty(
+      Call call, ItemKey key, String name, String value, int line, Precondition precondition) {
+    return write(
+        call,
+        Action.PROPERTY_PUT,
+        key,
+        false,
+        () ->
+            SecretAccess.writer(call, key, configs)
+                .setProperty(
+                    key.namespace(),
+                    key.name(),
+                    name,
+                    value,
+                    line,
+                    call.publication(),
+                    precondition));
+  }
+
+  public Uni<Versioned<ItemWritten>> removeProperty(
+      Call call, ItemKey key, String name, int line, Precondition precondition) {
+    return write(
+        call,
+        Action.PROPERTY_DELETE,
+        key,
+        false,
+        () ->
+            SecretAccess.writer(call, key, configs)
+                .removeProperty(
+                    key.namespace(), key.name(), name, line, call.publication(), precondition));
+  }
+
+  public Uni<Versioned<ItemWritten>> setMetadata(
+      Call call, ItemKey key, ItemMetadata metadata, Precondition precondition) {
+    return write(
+        call,
+        Action.METADATA_PUT,
+        key,
+        false,
+        () ->
+            call.fenced(configs, configs::over)
+                .describe(key.namespace(), key.name(), metadata, call.publication(), precondition));
+  }
+
+  public Uni<Versioned<Deleted>> delete(Call call, ItemKey key, Precondition precondition) {
+    Supplier<CompletionStage<Outcome>> delete =
+        () ->
+            call.fenced(configs, configs::over)
+                .delete(key.namespace(), key.name(), call.publication(), precondition);
+    return call.perform(Action.CONFIG_DELETE, key.address())
+        .run(
+            () ->
+                Uni.createFrom()
+                    .completionStage(delete)
+                    .flatMap(outcome -> warnings.deleted(call, key, outcome)));
+  }
+
+  private Uni<Versioned<ItemWritten>> write(
+      Call call,
+      Action action,
+      ItemKey key,
+      boolean patch,
+      Supplier<CompletionStage<Outcome>> write) {
+    return call.perform(action, key.address())
+        .run(
+            () ->
+                Uni.createFrom()
+                    .completionStage(write)
+                    .flatMap(outcome -> warnings.written(call, key, outcome, patch)));
+  }
+}

@@ -1,0 +1,233 @@
+package dev.muster.service.config.delivery;
+
+import dev.muster.config.delivery.Deliveries;
+import dev.muster.config.delivery.Deliveries.DeliveryRecord;
+import dev.muster.config.delivery.Deliveries.Recipient;
+import dev.muster.config.delivery.Deliveries.Result;
+import dev.muster.config.delivery.DeliveryRecorder;
+import dev.muster.config.item.Configs;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.Cursor;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.Versioned;
+import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.Outcomes;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.StateQuery;
+import dev.muster.service.watch.WatchPoint;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Records and lists whether clients applied the revisions that they received. */
+@Singleton
+public class ReportService {
+  private final DeliveryRecorder deliveries;
+  private final BlockingQueries queries;
+
+  ReportService(DeliveryRecorder deliveries, BlockingQueries queries) {
+    this.deliveries = deliveries;
+    this.queries = queries;
+  }
+
+  public record ReportRecorded(String name, String client, long revision) {}
+
+  /**
+   * The status of one revision at a client: {@code received}, {@code applied} or {@code failed}.
+   */
+  public record DeliveryStatus(
+      long revision, String result, @Nullable String failure, String reported) {
+    static DeliveryStatus of(DeliveryRecord delivery) {
+      return new DeliveryStatus(
+          delivery.revision(),
+          delivery.result().text(),
+          delivery.failure().isEmpty() ? null : delivery.failure(),
+          Instant.ofEpochMilli(delivery.millis()).toString());
+    }
+
+    private boolean isFailure() {
+      return result.equals(Result.FAILED.text());
+    }
+  }
+
+  /**
+   * A client's latest delivery.
+   *
+   * @param behind whether it is neither the published revision nor the canary
+   * @param earlier previous deliveries, newest first
+   */
+  public record ClientReport(
+      String client,
+      long revision,
+      String result,
+      @Nullable String failure,
+      String reported,
+      boolean behind,
+      List<DeliveryStatus> earlier) {
+
+    private DeliveryStatus last() {
+      return new DeliveryStatus(revision, result, failure, reported);
+    }
+
+    private Stream<DeliveryStatus> all() {
+      return Stream.concat(Stream.of(last()), earlier.stream());
+    }
+  }
+
+  /** Client counts for one revision. {@code received} includes the other two. */
+  public record RevisionCounts(long revision, int received, int applied, int failed) {
+    static RevisionCounts of(DeliveryRecord delivery) {
+      return new RevisionCounts(
+          delivery.revision(),
+          1,
+          delivery.result() == Result.APPLIED ? 1 : 0,
+          delivery.result() == Result.FAILED ? 1 : 0);
+    }
+
+    RevisionCounts and(RevisionCounts other) {
+      return new RevisionCounts(
+          revision, received + other.received, applied + other.applied, failed + other.failed);
+    }
+  }
+
+  /**
+   * A page of reports, with counts over all clients.
+   *
+   * @param current the item's revision, or 0 if it does not exist
+   * @param ofRollout the canary's revision, even if the rollout is halted
+   */
+  public record ReportPage(
+      String name,
+      long current,
+      @Nullable Long ofRollout,
+      List<RevisionCounts> revisions,
+      int clients,
+      int failed,
+      int behind,
+      List<ClientReport> reports,
+      @Nullable String next,
+      long revision) {}
+
+  /** Selects reports. Without a revision, {@code failed} refers to a client's latest delivery. */
+  public record ReportFilter(@Nullable Long revision, boolean failed, boolean behind) {
+    boolean matches(ClientReport report) {
+      Stream<DeliveryStatus> candidates =
+          revision == null
+              ? Stream.of(report.last())
+              : report.all().filter(each -> Objects.equals(revision, each.revision));
+      return (!behind || report.behind) && candidates.anyMatch(each -> !failed || each.isFailure());
+    }
+  }
+
+  /** Records that a client applied a revision or, with a reason, failed to. */
+  public Uni<Versioned<ReportRecorded>> report(
+      Call call, ItemKey key, String client, long revision, @Nullable String failure) {
+    key.path(); // Validates the name.
+    return call.perform(Action.REPORT_PUT, key.address())
+        .submit(
+            () -> deliveries.said(key.namespace(), key.name(), client, revision, failure),
+            outcome ->
+                Versioned.at(
+                    Outcomes.written(outcome).revision(),
+                    new ReportRecorded(key.name(), client, revision)));
+  }
+
+  public Uni<Versioned<ReportPage>> list(
+      Call call, ItemKey key, ReportFilter filter, Cursor cursor, ReadOptions options) {
+    Path item = key.path();
+    Path reports = Deliveries.of(key.namespace(), key.name());
+    StateQuery<ReportPage> query =
+        new StateQuery<>() {
+          @Override
+          public Observation<ReportPage> observe(State state) {
+            NamespaceChecks.requireExists(state, key.namespace());
+            long current = Configs.revision(state, item);
+            long writtenOrDeleted = current == 0 ? state.tree().subtreeRevision(item) : current;
+            long version =
+                Math.max(
+                    writtenOrDeleted,
+                    Math.max(
+                        lastChange(state, reports),
+                        lastChange(state, Rollouts.of(key.namespace()))));
+            return Observation.of(version, () -> page(state, key, filter, cursor, version))
+                .slowIf(Deliveries.isMuch(state, key.namespace(), key.name()));
+          }
+
+          @Override
+          public List<WatchPoint> dependencies() {
+            return List.of(
+                WatchPoint.node(item),
+                WatchPoint.subtree(Rollouts.of(key.namespace(), key.name())));
+          }
+        };
+    return call.perform(Action.READ, key.address())
+        .run(() -> queries.poll(call, options, WatchPoint.subtree(reports), query));
+  }
+
+  private static long lastChange(State state, Path path) {
+    Node node = state.tree().find(path);
+    return node == null ? 0 : node.stat().subtreeRevision();
+  }
+
+  private static ReportPage page(
+      State state, ItemKey key, ReportFilter filter, Cursor cursor, long version) {
+    long current = Configs.revision(state, key.path());
+    long canary = Rollouts.revision(state, key.path());
+    List<Recipient> recipients = Deliveries.recipients(state, key.namespace(), key.name());
+    NavigableMap<String, ClientReport> reports = new TreeMap<>();
+    recipients.forEach(each -> reports.put(each.client(), describe(each, current, canary)));
+    Rollout rollout = Rollouts.find(state, key.namespace(), key.name());
+    return cursor.<ClientReport, ClientReport, ReportPage>page(
+        reports,
+        (client, report) -> filter.matches(report) ? report : null,
+        (page, next) ->
+            new ReportPage(
+                key.name(),
+                current,
+                rollout == null ? null : rollout.revision(),
+                countByRevision(recipients),
+                reports.size(),
+                (int) reports.values().stream().filter(report -> report.last().isFailure()).count(),
+                (int) reports.values().stream().filter(ClientReport::behind).count(),
+                page,
+                next,
+                version));
+  }
+
+  private static ClientReport describe(Recipient recipient, long current, long canary) {
+    DeliveryStatus last = DeliveryStatus.of(recipient.last());
+    return new ClientReport(
+        recipient.client(),
+        last.revision,
+        last.result,
+        last.failure,
+        last.reported,
+        last.revision != current && last.revision != canary,
+        recipient.words().stream().skip(1).map(DeliveryStatus::of).toList());
+  }
+
+  private static List<RevisionCounts> countByRevision(List<Recipient> all) {
+    TreeMap<Long, RevisionCounts> counts = new TreeMap<>(Comparator.reverseOrder());
+    for (Recipient recipient : all) {
+      for (DeliveryRecord delivery : recipient.words()) {
+        counts.merge(delivery.revision(), RevisionCounts.of(delivery), RevisionCounts::and);
+      }
+    }
+    return List.copyOf(counts.values());
+  }
+}

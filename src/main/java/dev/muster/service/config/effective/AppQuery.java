@@ -1,0 +1,42 @@
+package dev.muster.service.config.effective;
+
+import dev.muster.access.Verb;
+import dev.muster.config.effective.Client;
+import dev.muster.config.effective.Layers;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ServiceException;
+
+/**
+ * Requests an application's effective configuration.
+ *
+ * @param resolve whether references are resolved
+ * @param partial whether secrets that the caller may not reveal are left out, instead of failing
+ */
+public record AppQuery(Client client, boolean resolve, boolean partial) {
+  public AppQuery {
+    NamespaceChecks.requireName(client.namespace());
+  }
+
+  Layers requireComplete(Layers layers) {
+    if (!partial && !layers.withheld().isEmpty()) {
+      throw new ServiceException(
+              ErrorCode.NOT_ALLOWED,
+              "This configuration needs the reveal permission on: "
+                  + String.join(", ", layers.withheld()))
+          .with("verb", Verb.REVEAL.text());
+    }
+    return layers;
+  }
+
+  String cacheKey() {
+    StringBuilder key = new StringBuilder("\neffective\n");
+    key.append(client.namespace()).append('\n').append(client.app()).append('\n');
+    client.profiles().forEach(profile -> key.append(profile).append(','));
+    client
+        .labels()
+        .forEach((name, value) -> key.append('\n').append(name).append('=').append(value));
+    key.append('\n').append(client.items()).append(client.extensions());
+    return key.append('\n').append(resolve).toString();
+  }
+}

@@ -1,0 +1,131 @@
+package dev.muster.service.config.effective;
+
+import dev.muster.config.effective.Client;
+import dev.muster.config.effective.Effective;
+import dev.muster.config.effective.Effective.Overridden;
+import dev.muster.config.effective.Effective.Setting;
+import dev.muster.config.effective.Effective.Unresolved;
+import dev.muster.config.effective.EffectiveDiff.KeyChange;
+import dev.muster.config.effective.Layer;
+import dev.muster.config.effective.Layers;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An effective configuration with the origin of each property. Previewed layers have revision 0.
+ *
+ * @param changes the keys that a preview changes, if requested
+ * @param problemBefore why a preview could not be compared with the current configuration
+ */
+public record Configuration(
+    String namespace,
+    String app,
+    List<String> profiles,
+    List<String> activeProfiles,
+    Map<String, String> labels,
+    long revision,
+    List<EffectiveLayer> layers,
+    List<Layers.Ignored> ignored,
+    List<EffectiveProperty> properties,
+    List<Unresolved> unresolved,
+    @Nullable List<EffectiveChange> changes,
+    @Nullable String problemBefore) {
+
+  public record EffectiveLayer(
+      String item,
+      long revision,
+      String contentType,
+      String why,
+      @Nullable Boolean secret,
+      @Nullable Boolean rollout) {
+    static EffectiveLayer of(Layer layer, long published) {
+      return new EffectiveLayer(
+          layer.item(),
+          unlessPreviewed(layer.revision(), published),
+          layer.contentType(),
+          layer.why(),
+          layer.isSecret() ? true : null,
+          layer.isCanary() ? true : null);
+    }
+  }
+
+  public record EffectiveProperty(
+      String key,
+      String value,
+      String kind,
+      String item,
+      long revision,
+      int line,
+      @Nullable String raw,
+      List<String> references,
+      List<Overridden> overrides,
+      @Nullable String writtenKey,
+      @Nullable Boolean secret) {
+    static EffectiveProperty of(Setting setting, long published) {
+      return new EffectiveProperty(
+          setting.property().key(),
+          setting.property().value(),
+          setting.property().kind().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+          setting.layer().item(),
+          unlessPreviewed(setting.layer().revision(), published),
+          setting.property().line(),
+          setting.raw(),
+          setting.references(),
+          setting.overrides(),
+          setting.writtenKey(),
+          setting.isSecret() ? true : null);
+    }
+  }
+
+  public record EffectiveChange(
+      String key,
+      String kind,
+      @Nullable EffectiveProperty before,
+      @Nullable EffectiveProperty after) {
+    static EffectiveChange of(KeyChange change, long published) {
+      Setting before = change.before();
+      Setting after = change.after();
+      return new EffectiveChange(
+          change.key(),
+          before == null ? "added" : after == null ? "removed" : "changed",
+          before == null ? null : EffectiveProperty.of(before, published),
+          after == null ? null : EffectiveProperty.of(after, published));
+    }
+  }
+
+  public static Configuration of(Client client, Effective effective) {
+    return of(client, effective, Long.MAX_VALUE, null, null);
+  }
+
+  static Configuration of(
+      Client client,
+      Effective effective,
+      long published,
+      @Nullable List<KeyChange> changes,
+      @Nullable String problemBefore) {
+    Layers layers = effective.layers();
+    return new Configuration(
+        client.namespace(),
+        client.app(),
+        client.profiles(),
+        layers.profiles(),
+        client.labels(),
+        unlessPreviewed(layers.revision(), published),
+        layers.layers().stream().map(layer -> EffectiveLayer.of(layer, published)).toList(),
+        layers.ignored(),
+        effective.properties().values().stream()
+            .map(setting -> EffectiveProperty.of(setting, published))
+            .toList(),
+        effective.unresolved(),
+        changes == null
+            ? null
+            : changes.stream().map(change -> EffectiveChange.of(change, published)).toList(),
+        problemBefore);
+  }
+
+  private static long unlessPreviewed(long revision, long published) {
+    return revision > published ? 0 : revision;
+  }
+}

@@ -1,0 +1,250 @@
+package dev.muster.service.config.effective;
+
+import dev.muster.access.Verb;
+import dev.muster.config.Namespaces;
+import dev.muster.config.delivery.Watchlist;
+import dev.muster.config.effective.Effective;
+import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.effective.EffectiveException;
+import dev.muster.config.effective.Layer;
+import dev.muster.config.effective.Layers;
+import dev.muster.config.effective.Viewer;
+import dev.muster.config.item.Configs;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.config.DeliveryTracker;
+import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.Renderer;
+import dev.muster.service.config.Renderer.CacheKey;
+import dev.muster.service.config.SecretAccess;
+import dev.muster.service.config.Tracking;
+import dev.muster.service.config.effective.EffectiveService.Resolved;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.StateQuery;
+import dev.muster.service.watch.WatchPoint;
+import dev.muster.subscriber.Subscription;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One read of an effective configuration. Its evaluations run one after another, on the event loop
+ * or on a worker.
+ */
+final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
+  private final EffectiveConfigs configs;
+  private final DeliveryTracker tracker;
+  private final Call call;
+  private final AppQuery query;
+  private final List<Long> known;
+  private final String view;
+  private final Renderer<Effective, R> renderer;
+  private final String namespace;
+  private final boolean acceptsCanaries;
+  private final boolean tracked;
+
+  /** The rollouts that the latest evaluation used, by item. */
+  private final Map<String, Rollout> canaries = new HashMap<>();
+
+  private @Nullable Subscription subscription;
+
+  EffectivePoll(
+      EffectiveConfigs configs,
+      DeliveryTracker tracker,
+      Call call,
+      AppQuery query,
+      boolean withCanaries,
+      List<Long> known,
+      Tracking tracking,
+      Renderer<Effective, R> renderer) {
+    this.configs = configs;
+    this.tracker = tracker;
+    this.call = call;
+    this.query = query;
+    this.known = known;
+    this.view = tracking.view();
+    this.renderer = renderer;
+    this.namespace = query.client().namespace();
+    this.acceptsCanaries = withCanaries && call.caller().recipient().isIdentified();
+    this.tracked = tracking.delivers() && call.caller().clientId() != null;
+  }
+
+  @Override
+  public boolean mayReveal(String item) {
+    return SecretAccess.tryReveal(call, new ItemKey(namespace, item));
+  }
+
+  @Override
+  public void checkRead(String item) {
+    call.require(Verb.READ, Addresses.item(namespace, item));
+  }
+
+  @Override
+  public boolean receives(Rollout rollout) {
+    boolean receives = acceptsCanaries && rollout.judge(call.caller().recipient()).isIn();
+    if (receives) {
+      canaries.put(rollout.item(), rollout);
+    }
+    return receives;
+  }
+
+  @Override
+  public List<WatchPoint> dependencies() {
+    WatchPoint settings = WatchPoint.node(Namespaces.path(namespace));
+    return acceptsCanaries
+        ? List.of(settings, WatchPoint.subtree(Rollouts.of(namespace)))
+        : List.of(settings);
+  }
+
+  @Override
+  public @Nullable Observation<Resolved<R>> observeInline(State state) {
+    begin(state);
+    try {
+      Layers layers = configs.layersAtOnce(state, query.client(), this);
+      return layers == null || !layers.withheld().isEmpty() ? null : observation(state, layers);
+    } catch (EffectiveException | ServiceException e) {
+      return null; // A worker finds out whether a canary is the cause.
+    }
+  }
+
+  @Override
+  public Observation<Resolved<R>> observe(State state) {
+    begin(state);
+    try {
+      Layers layers = query.requireComplete(configs.layers(state, query.client(), this));
+      if (!layers.withheld().isEmpty()) {
+        reportCanaries(state, ErrorCode.NOT_ALLOWED);
+      }
+      return observation(state, layers);
+    } catch (EffectiveException e) {
+      throw failure(state, EffectiveErrors.of(e, state));
+    } catch (ServiceException denied) {
+      throw failure(state, denied);
+    }
+  }
+
+  private void begin(State state) {
+    NamespaceChecks.requireExists(state, namespace);
+    canaries.clear();
+  }
+
+  private Observation<Resolved<R>> observation(State state, Layers found) {
+    // The version must also change when a canary is withdrawn, which changes no item.
+    Layers layers =
+        found
+            .listingIgnored(item -> call.may(Verb.READ, Addresses.item(namespace, item)))
+            .dependingOn(acceptsCanaries ? Rollouts.lastChanged(state, namespace) : 0);
+    if (tracked && known.contains(layers.revision())) {
+      subscribe(layers);
+    }
+    String inputs = layers.revisions() + "\n" + layers.ignored();
+    CacheKey key =
+        new CacheKey(
+            query.cacheKey() + '\n' + layers.revision() + inputs,
+            Objects.requireNonNull(state.tree().find(Namespaces.configs(namespace))));
+    return Observation.of(layers.revision(), () -> deliver(state, layers, key))
+        .slowIf((EffectiveConfigs.isLong(layers) || !canaries.isEmpty()) && !renderer.isCached(key))
+        .withFingerprint(() -> inputs.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private Resolved<R> deliver(State state, Layers layers, CacheKey key) {
+    boolean secret = layers.layers().stream().anyMatch(Layer::isSecret);
+    try {
+      R rendered =
+          renderer.render(
+              secret ? null : key, () -> EffectiveConfigs.merge(layers, query.resolve()));
+      if (tracked) {
+        layers
+            .revisions()
+            .forEach((item, revision) -> tracker.delivered(call, namespace, item, 0, revision));
+      }
+      return new Resolved<>(rendered, !canaries.isEmpty());
+    } catch (EffectiveException e) {
+      throw failure(state, EffectiveErrors.of(e, state));
+    }
+  }
+
+  private ServiceException failure(State state, ServiceException problem) {
+    reportCanaries(state, problem.code());
+    return problem;
+  }
+
+  /**
+   * Reports the canaries that break the configuration, because the client never gets to apply them:
+   * those that fail alone, or else all of them.
+   */
+  private void reportCanaries(State state, ErrorCode code) {
+    if (!tracked || canaries.isEmpty() || failsWith(state, null)) {
+      return;
+    }
+    List<Rollout> broken =
+        canaries.values().stream().filter(canary -> failsWith(state, canary.item())).toList();
+    // The error's detail may quote items that readers of the report have no access to.
+    String reason = "The effective configuration fails with " + code.text() + ".";
+    for (Rollout canary : broken.isEmpty() ? canaries.values() : broken) {
+      tracker.failed(call, namespace, canary.item(), canary.revision(), reason);
+    }
+  }
+
+  private boolean failsWith(State state, @Nullable String canary) {
+    try {
+      Layers layers = configs.layers(state, query.client(), new OneCanary(this, canary));
+      EffectiveConfigs.merge(layers, query.resolve());
+      return !layers.withheld().isEmpty();
+    } catch (EffectiveException | ServiceException e) {
+      return true;
+    }
+  }
+
+  /** Registers the client as a listener of the layers that it has confirmed. */
+  private synchronized void subscribe(Layers layers) {
+    if (subscription == null && !layers.layers().isEmpty()) {
+      SortedMap<Path, Long> revisions = new TreeMap<>();
+      layers
+          .revisions()
+          .forEach((item, revision) -> revisions.put(Configs.path(namespace, item), revision));
+      subscription = tracker.poll(call, view, tracker.share(Watchlist.of(revisions)));
+    }
+  }
+
+  synchronized void end(@Nullable Versioned<?> result) {
+    if (subscription != null) {
+      if (result != null) {
+        subscription.told(result.revision());
+      }
+      subscription.leave();
+    }
+    subscription = Subscription.NONE; // An evaluation that is still running must not subscribe.
+  }
+
+  /** A caller that gets the canary of at most one item. */
+  private record OneCanary(Viewer caller, @Nullable String canary) implements Viewer {
+    @Override
+    public boolean mayReveal(String item) {
+      return caller.mayReveal(item);
+    }
+
+    @Override
+    public void checkRead(String item) {
+      caller.checkRead(item);
+    }
+
+    @Override
+    public boolean receives(Rollout rollout) {
+      return rollout.item().equals(canary);
+    }
+  }
+}

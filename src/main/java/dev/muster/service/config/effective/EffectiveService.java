@@ -1,0 +1,192 @@
+package dev.muster.service.config.effective;
+
+import dev.muster.config.Namespaces;
+import dev.muster.config.Outcome;
+import dev.muster.config.effective.Applications;
+import dev.muster.config.effective.Effective;
+import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.effective.EffectiveDiff;
+import dev.muster.config.effective.EffectiveDiff.KeyChange;
+import dev.muster.config.effective.EffectiveException;
+import dev.muster.config.effective.Layers;
+import dev.muster.config.effective.Preview;
+import dev.muster.config.effective.Viewer;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.Errors;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.config.DeliveryTracker;
+import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.Outcomes;
+import dev.muster.service.config.Renderer;
+import dev.muster.service.config.SecretAccess;
+import dev.muster.service.config.Tracking;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.StateQuery;
+import dev.muster.service.watch.WatchPoint;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Merges the items that apply to an application. */
+@Singleton
+public class EffectiveService {
+  private final Configs items;
+  private final EffectiveConfigs configs;
+  private final BlockingQueries queries;
+  private final DeliveryTracker tracker;
+
+  EffectiveService(
+      Configs items, EffectiveConfigs configs, BlockingQueries queries, DeliveryTracker tracker) {
+    this.items = items;
+    this.configs = configs;
+    this.queries = queries;
+    this.tracker = tracker;
+  }
+
+  /** A configuration, and whether any of its layers is a canary. */
+  public record Resolved<R>(R configuration, boolean canary) {}
+
+  public record Previewed(Effective effective, Configuration details) {}
+
+  public record ApplicationList(
+      List<Applications.Application> applications, boolean truncated, long revision) {}
+
+  /**
+   * Returns the configuration that the caller should run. Needs read permission on each layer,
+   * decrypts secrets and records deliveries.
+   */
+  public <R> Uni<Versioned<Resolved<R>>> resolve(
+      Call call,
+      AppQuery query,
+      boolean withCanaries,
+      ReadOptions options,
+      Tracking tracking,
+      Renderer<Effective, R> renderer) {
+    String namespace = query.client().namespace();
+    var poll =
+        new EffectivePoll<>(
+            configs, tracker, call, query, withCanaries, options.known(), tracking, renderer);
+    return call.perform(Action.BROWSE, Addresses.configs(namespace))
+        .run(
+            () ->
+                queries
+                    .poll(call, options, WatchPoint.subtree(Namespaces.configs(namespace)), poll)
+                    .onTermination()
+                    .invoke((result, failure, cancelled) -> poll.end(result)));
+  }
+
+  public Uni<Versioned<ApplicationList>> applications(
+      Call call, String namespace, ReadOptions options) {
+    Path folder = Namespaces.configs(NamespaceChecks.requireName(namespace));
+    StateQuery<ApplicationList> query =
+        state -> {
+          NamespaceChecks.requireExists(state, namespace);
+          long version = state.tree().subtreeRevision(folder);
+          return Observation.of(
+                  version,
+                  () -> {
+                    Applications found = configs.applications(state, namespace);
+                    return new ApplicationList(found.all(), found.truncated(), version);
+                  })
+              .slowIf(true);
+        };
+    return call.perform(Action.READ, Addresses.configs(namespace))
+        .run(() -> queries.poll(call, options, WatchPoint.subtree(folder), query));
+  }
+
+  /**
+   * Returns the configuration that edits would produce, without writing them.
+   *
+   * @param appNamedLayers overrides the namespace setting, unless null
+   * @param diff whether to compare the result with the current configuration
+   */
+  public Uni<Versioned<Previewed>> preview(
+      Call call,
+      AppQuery query,
+      List<Preview.Edit> edits,
+      @Nullable Boolean appNamedLayers,
+      boolean diff,
+      ReadOptions options) {
+    String namespace = query.client().namespace();
+    Viewer viewer = item -> SecretAccess.tryReveal(call, new ItemKey(namespace, item));
+    Function<State, Versioned<Previewed>> preview =
+        state -> {
+          State edited = apply(state, namespace, edits, appNamedLayers);
+          return Versioned.at(state.revision(), merge(state, edited, query, viewer, diff))
+              .largeIf(true);
+        };
+    return call.perform(Action.READ, Addresses.configs(namespace))
+        .run(
+            () ->
+                queries
+                    .state(call, options)
+                    .flatMap(state -> Workers.run(true, () -> preview.apply(state))));
+  }
+
+  private State apply(
+      State state, String namespace, List<Preview.Edit> edits, @Nullable Boolean appNamedLayers) {
+    NamespaceChecks.requireExists(state, namespace);
+    for (Preview.Edit edit : edits) {
+      Outcome.Refused refused =
+          edit.content() == null
+              ? null
+              : items.fault(state, namespace, edit.item(), edit.content(), ItemMetadata.NONE);
+      if (refused != null) {
+        throw Outcomes.error(refused, edit.item()).at(state);
+      }
+    }
+    Preview.Outcome edited = Preview.of(state, namespace, edits);
+    if (edited.unknown() != null) {
+      throw new ServiceException(
+              ErrorCode.UNKNOWN_ITEM,
+              "Cannot delete item '" + edited.unknown() + "': it does not exist.")
+          .with("item", edited.unknown())
+          .at(state);
+    }
+    if (edited.refused() == null && appNamedLayers != null) {
+      edited = Preview.withAppNamedLayers(edited.state(), namespace, appNamedLayers);
+    }
+    if (edited.refused() != null) {
+      throw Errors.of(edited.refused()).at(state);
+    }
+    return edited.state();
+  }
+
+  private Previewed merge(State state, State edited, AppQuery query, Viewer viewer, boolean diff) {
+    Effective after;
+    try {
+      after =
+          EffectiveConfigs.merge(
+              query.requireComplete(configs.layersOnce(edited, query.client(), viewer)),
+              query.resolve());
+    } catch (EffectiveException e) {
+      throw EffectiveErrors.of(e, state);
+    }
+    List<KeyChange> changes = null;
+    String problemBefore = null;
+    if (diff) {
+      try {
+        Layers before = configs.layers(state, query.client(), viewer);
+        changes = EffectiveDiff.between(EffectiveConfigs.merge(before, query.resolve()), after);
+      } catch (EffectiveException e) {
+        problemBefore = e.detail();
+      }
+    }
+    return new Previewed(
+        after, Configuration.of(query.client(), after, state.revision(), changes, problemBefore));
+  }
+}

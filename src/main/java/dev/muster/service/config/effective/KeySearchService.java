@@ -1,0 +1,119 @@
+package dev.muster.service.config.effective;
+
+import dev.muster.config.effective.Effective.Setting;
+import dev.muster.config.effective.EffectiveConfigs;
+import dev.muster.config.effective.KeySearch;
+import dev.muster.core.State;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.ConcurrencyLimit;
+import dev.muster.service.Cursor;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.ReadOptions;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Searches the property keys of all items in a namespace. */
+@Singleton
+public class KeySearchService {
+  private final ConcurrencyLimit searches =
+      new ConcurrencyLimit(
+          RequestLimits.KEY_SEARCHES_AT_ONCE_MAX, ErrorCode.TOO_MANY_SEARCHES, "key searches");
+  private final EffectiveConfigs configs;
+  private final BlockingQueries queries;
+
+  KeySearchService(EffectiveConfigs configs, BlockingQueries queries) {
+    this.configs = configs;
+    this.queries = queries;
+  }
+
+  public record AffectedApplication(
+      String app,
+      @Nullable String profile,
+      @Nullable String item,
+      @Nullable Integer line,
+      @Nullable String value,
+      List<String> through,
+      @Nullable String problem) {
+    static AffectedApplication of(KeySearch.Affected affected) {
+      Setting winner = affected.winner();
+      return new AffectedApplication(
+          affected.app(),
+          affected.profile(),
+          winner == null ? null : winner.layer().item(),
+          winner == null ? null : winner.property().line(),
+          winner == null ? null : winner.property().value(),
+          affected.through(),
+          affected.fault());
+    }
+  }
+
+  /** The uses of one key, or a page of keys. */
+  public record Keys(
+      String namespace,
+      @Nullable String key,
+      @Nullable List<KeySearch.Place> definitions,
+      @Nullable List<KeySearch.User> references,
+      @Nullable List<AffectedApplication> affected,
+      @Nullable List<KeySearch.Key> keys,
+      @Nullable String next,
+      boolean truncated) {}
+
+  public Uni<Versioned<Keys>> list(
+      Call call, String namespace, String prefix, Cursor cursor, ReadOptions options) {
+    return search(
+        call,
+        namespace,
+        options,
+        search -> {
+          KeySearch.Page page = search.page(prefix, cursor.after(), cursor.limit());
+          String next =
+              page.more() ? cursor.next(page.keys().get(page.keys().size() - 1).key()) : null;
+          return new Keys(namespace, null, null, null, null, page.keys(), next, page.truncated());
+        });
+  }
+
+  /** Finds a key's definitions, the references to it and the applications it affects. */
+  public Uni<Versioned<Keys>> uses(Call call, String namespace, String key, ReadOptions options) {
+    return search(
+        call,
+        namespace,
+        options,
+        search -> {
+          KeySearch.Uses uses = search.uses(key);
+          return new Keys(
+              namespace,
+              key,
+              uses.places(),
+              uses.users(),
+              uses.affected().stream().map(AffectedApplication::of).toList(),
+              null,
+              null,
+              uses.truncated());
+        });
+  }
+
+  private Uni<Versioned<Keys>> search(
+      Call call, String namespace, ReadOptions options, Function<KeySearch, Keys> finder) {
+    Function<State, Uni<? extends Versioned<Keys>>> search =
+        state -> {
+          NamespaceChecks.requireExists(state, namespace);
+          return Workers.run(
+              true,
+              () ->
+                  Versioned.at(state.revision(), finder.apply(configs.keys(state, namespace)))
+                      .largeIf(true));
+        };
+    return call.perform(Action.READ, Addresses.configs(NamespaceChecks.requireName(namespace)))
+        .run(() -> searches.run(() -> queries.state(call, options).flatMap(search)));
+  }
+}
