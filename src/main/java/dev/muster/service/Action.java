@@ -23,6 +23,7 @@ public enum Action {
   CONFIG_RESTORE("config.restore", Verb.PUBLISH, Audit.ALWAYS),
   CONFIG_IMPORT("config.import", Verb.PUBLISH, Audit.ALWAYS),
   CONFIG_COPY("config.copy", Verb.PUBLISH, Audit.ALWAYS),
+  TRANSFER_DRY_RUN("read", Verb.PUBLISH, Audit.DENIALS),
   METADATA_PUT("metadata.put", Verb.PUBLISH, Audit.ALWAYS),
   PROPERTY_PUT("property.put", Verb.PUBLISH, Audit.ALWAYS),
   PROPERTY_DELETE("property.delete", Verb.PUBLISH, Audit.ALWAYS),

@@ -5,6 +5,7 @@ import dev.muster.access.TooManySignInsException;
 import dev.muster.access.Verb;
 import dev.muster.config.InvalidMetadataException;
 import dev.muster.config.secret.SecretException;
+import dev.muster.config.transfer.TransferException;
 import dev.muster.discovery.DiscoveryException;
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.ledger.ContentionException;
@@ -73,6 +74,13 @@ final class DomainErrors {
             new ServiceException(ErrorCode.NOT_ALLOWED, message(secret))
                 .with("verb", Verb.REVEAL.text());
       };
+    }
+    if (error instanceof TransferException invalid) {
+      int others = invalid.problems().size() - 1;
+      return new ServiceException(
+              ErrorCode.INVALID_ARCHIVE,
+              invalid.problems().get(0) + (others == 0 ? "" : " (and " + others + " more)"))
+          .with("problems", invalid.problems());
     }
     if (error instanceof InvalidMetadataException invalid) {
       return new ServiceException(ErrorCode.INVALID_FIELD, message(invalid))

@@ -6,8 +6,6 @@ import dev.muster.access.Verb;
 import dev.muster.protocol.http.Query;
 import dev.muster.protocol.http.RequestPath;
 import dev.muster.protocol.rest.config.ConfigsResource;
-import dev.muster.protocol.rest.config.review.ChangeRequestResource;
-import dev.muster.protocol.rest.config.transfer.TransferResource;
 import dev.muster.protocol.rest.tree.TreeResource;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -122,7 +120,7 @@ public final class AccessRules {
       case "import" -> publishSeeing(own(segments, CONFIGS));
       case "copy" -> {
         List<Need> needs = new ArrayList<>(publishSeeing(own(segments, CONFIGS)));
-        String source = Query.peek(query, TransferResource.SOURCE, "");
+        String source = Query.peek(query, "from", "");
         needs.add(new Need(Verb.READ, Address.of(NAMESPACES, source, CONFIGS)));
         yield needs;
       }
@@ -148,7 +146,7 @@ public final class AccessRules {
     if (reads && segments.size() == NAME) {
       return one(Verb.READ, configs);
     }
-    boolean forced = AuditRules.isOn(query, ChangeRequestResource.FORCE);
+    boolean forced = AuditRules.isOn(query, "force");
     return forced ? one(Verb.ADMIN, own(segments)) : somewhere(configs);
   }
 

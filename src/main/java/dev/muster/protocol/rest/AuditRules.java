@@ -3,9 +3,6 @@ package dev.muster.protocol.rest;
 import dev.muster.protocol.http.Query;
 import dev.muster.protocol.http.RequestPath;
 import dev.muster.protocol.http.SingleSignOn;
-import dev.muster.protocol.rest.config.review.ChangeRequestResource;
-import dev.muster.protocol.rest.config.rollout.RolloutResource;
-import dev.muster.protocol.rest.config.transfer.TransferRequests;
 import dev.muster.protocol.rest.tree.TreeWrites;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
@@ -113,30 +110,28 @@ final class AuditRules {
     return recorded(
         !verb.equals(".create")
             ? "rollout" + verb
-            : isOn(query, RolloutResource.PROMOTE) ? "rollout.promote" : "rollout.change");
+            : isOn(query, "promote") ? "rollout.promote" : "rollout.change");
   }
 
   private static Rule changeRequest(String verb, List<String> segments, @Nullable String query) {
     if (!verb.equals(".create") || segments.size() == NAME) {
       return recorded("change-request" + verb);
     }
-    String action = Query.peek(query, ChangeRequestResource.ACTION, "publish");
+    String action = Query.peek(query, "action", "publish");
     return recorded(
         "change-request."
             + switch (action) {
               case "approve", "unapprove", "reject", "comment", "rebase" -> action;
               default ->
-                  isOn(query, ChangeRequestResource.FORCE)
+                  isOn(query, "force")
                       ? "force-publish"
-                      : Query.peek(query, ChangeRequestResource.AT, "").isEmpty()
-                          ? "publish"
-                          : "schedule";
+                      : Query.peek(query, "at", "").isEmpty() ? "publish" : "schedule";
             });
   }
 
   /** What only tells what it would do does nothing. */
   private static Rule transfer(String action, @Nullable String query) {
-    return isOn(query, TransferRequests.DRY_RUN) ? ordinary("read") : recorded(action);
+    return isOn(query, "dryRun") ? ordinary("read") : recorded(action);
   }
 
   private static Rule service(String verb, List<String> segments) {

@@ -36,6 +36,17 @@ public class BlockingQueries {
         .map(state -> Versioned.at(state.revision(), evaluate(state, reader)));
   }
 
+  /** Like {@link #read}, for a reader that is too slow for an event loop. */
+  public <T> Uni<Versioned<T>> readOnWorker(
+      Call call, ReadOptions options, Function<State, T> reader) {
+    return state(call, options)
+        .flatMap(
+            state ->
+                Observation.of(Versioned.NONE, () -> reader.apply(state))
+                    .slowIf(true)
+                    .build(state));
+  }
+
   /** Returns the value as soon as the caller does not have it, or "unchanged" at the timeout. */
   public <T> Uni<Versioned<T>> poll(
       Call call, ReadOptions options, WatchPoint point, StateQuery<T> query) {

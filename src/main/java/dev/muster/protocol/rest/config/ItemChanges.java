@@ -1,10 +1,17 @@
 package dev.muster.protocol.rest.config;
 
+import static dev.muster.protocol.rest.binding.CurrentRequest.context;
+
 import dev.muster.config.item.Content;
 import dev.muster.core.Bytes;
+import dev.muster.core.Limits;
+import dev.muster.protocol.http.Bodies;
+import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.MediaTypes;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.ServiceException;
+import dev.muster.service.config.ItemKey;
+import io.smallrye.mutiny.Uni;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -12,17 +19,17 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The field {@code changes} of a body: what items shall become, each named once. */
+/** Decodes proposed content: a raw body, or the {@code changes} field of a JSON body. */
 public final class ItemChanges {
   public static final String FIELD = "changes";
 
   private ItemChanges() {}
 
-  /** What a change of an item means. */
+  /** Converts one change. */
   @FunctionalInterface
   public interface Reader<C, T> {
     /**
-     * Reads it.
+     * Returns the converted change.
      *
      * @param field where the change is in the body
      */
@@ -30,10 +37,10 @@ public final class ItemChanges {
   }
 
   /**
-   * Reads them all, in their order.
+   * Converts the changes in order.
    *
-   * @param itemOf tells the item that a change names
-   * @throws ServiceException if one names no item, or one that another has named
+   * @param itemOf returns the item that a change names
+   * @throws ServiceException if an item name is missing or repeated
    */
   public static <C, T> List<T> read(
       List<@Nullable C> changes, Function<C, @Nullable String> itemOf, Reader<C, T> reader) {
@@ -58,9 +65,9 @@ public final class ItemChanges {
   }
 
   /**
-   * What an item shall hold.
+   * Returns content with a validated type.
    *
-   * @param type as of a PUT: absent for what the name stands for
+   * @param type null to derive it from the item name
    */
   public static Content content(String item, @Nullable String type, Bytes data) {
     return Content.of(type == null ? MediaTypes.DEFAULT : MediaTypes.check(type), item, data);
@@ -71,5 +78,12 @@ public final class ItemChanges {
     String utf8Type =
         type == null ? null : type.replaceFirst("(?i)charset=(?!\"?utf-?8)[^;]*", "charset=utf-8");
     return content(item, utf8Type, Bytes.utf8(text));
+  }
+
+  /** Reads the current request's body as the content of an item. */
+  public static Uni<Content> rawBody(ItemKey key) {
+    String type = MediaTypes.ofContent(Headers.single(context(), "Content-Type"));
+    return Bodies.bytes(context(), Limits.NODE_DATA_BYTES_MAX)
+        .map(bytes -> Content.of(type, key.name(), Bytes.wrap(bytes)));
   }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.muster.protocol.rest.config.effective.PreviewBody;
 import dev.muster.protocol.rest.config.effective.PreviewBody.ItemChange;
 import dev.muster.protocol.rest.config.review.ChangeRequestBody;
-import dev.muster.protocol.rest.config.review.ChangeRequestBody.WantedItem;
+import dev.muster.protocol.rest.config.review.ChangeRequestBody.ProposedChange;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.ServiceException;
 import java.util.Arrays;
@@ -17,14 +17,14 @@ import org.junit.jupiter.api.function.Executable;
 /** What is tried in a preview and what is requested name their items alike. */
 class ItemChangesTest {
   private static Executable requested(String... items) {
-    List<WantedItem> changes =
+    List<ProposedChange> changes =
         Arrays.stream(items)
             .map(
                 item ->
-                    new WantedItem(
+                    new ProposedChange(
                         item, null, "1", null, null, null, null, null, null, null, null, null))
             .toList();
-    return () -> new ChangeRequestBody(changes).wishes(item -> false);
+    return () -> new ChangeRequestBody(changes).toChanges();
   }
 
   private static Executable tried(String... items) {

@@ -11,20 +11,23 @@ import dev.muster.core.LimitExceededException;
 import dev.muster.core.Limits;
 import dev.muster.protocol.rest.config.ItemChanges;
 import dev.muster.selector.Selector;
-import dev.muster.selector.SelectorException;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.ServiceException;
+import dev.muster.service.config.review.RequestedItem.PlannedRollout;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** The changes of a new or edited change request. */
-public record ChangeRequestBody(@Nullable List<@Nullable WantedItem> changes) {
+public record ChangeRequestBody(
+    @Schema(minItems = 1, maxItems = ConfigLimits.REQUEST_ITEMS_MAX)
+        List<@Nullable ProposedChange> changes) {
 
   /**
    * A change to one item: exactly one of content, contentBase64, property and delete. Omitted
@@ -34,8 +37,8 @@ public record ChangeRequestBody(@Nullable List<@Nullable WantedItem> changes) {
    * @param base the revision that the change is based on; the current one if omitted
    * @param rollout omitted to publish to all clients at once
    */
-  public record WantedItem(
-      @Nullable String item,
+  public record ProposedChange(
+      String item,
       @Nullable String contentType,
       @Nullable String content,
       @Nullable String contentBase64,
@@ -53,13 +56,14 @@ public record ChangeRequestBody(@Nullable List<@Nullable WantedItem> changes) {
    *
    * @param line a line of the document to edit in a multi-document file
    */
+  @Schema(requiredProperties = "key")
   public record PropertyChange(
       @Nullable String key,
       @Nullable String value,
       @Nullable Boolean delete,
       @Nullable Integer line) {
 
-    private ChangeRequests.PropertyEdit edit(String field, boolean mayReveal) {
+    private ChangeRequests.PropertyEdit edit(String field) {
       if (key == null || key.isEmpty() || key.length() > ConfigLimits.PROPERTY_KEY_CHARS_MAX) {
         throw ServiceException.invalidField(
             field + ".key",
@@ -78,68 +82,17 @@ public record ChangeRequestBody(@Nullable List<@Nullable WantedItem> changes) {
             ConfigLimits.PROPERTY_VALUE_BYTES_MAX,
             "bytes");
       }
-      return new ChangeRequests.PropertyEdit(key, value, line == null ? 0 : line, mayReveal);
-    }
-  }
-
-  /**
-   * The rollout that publishing starts.
-   *
-   * @param steps such as {@code 5:10m,25:1h,100}; must end with 100
-   * @param where a label selector for the canary clients
-   * @param failures how many client failures are tolerated; 0 if omitted
-   */
-  public record PlannedRollout(
-      @Nullable String steps, @Nullable String where, @Nullable Integer failures) {
-
-    static @Nullable PlannedRollout of(@Nullable RolloutPlan plan) {
-      if (plan == null) {
-        return null;
-      }
-      String where = plan.audience().where().toString();
-      return new PlannedRollout(
-          plan.steps().toString(), where.isEmpty() ? null : where, plan.failuresMax());
-    }
-
-    private RolloutPlan plan(String field) {
-      RolloutSteps parsed = steps(field);
-      if (!parsed.endsWithAll()) {
-        // The approval covers every step up to the final promotion.
-        throw ServiceException.invalidField(
-            field + ".steps", "must end with 100, for example 5:10m,25:1h,100");
-      }
-      return RolloutPlan.of(parsed, where(field), failures == null ? 0 : failures);
-    }
-
-    private RolloutSteps steps(String field) {
-      try {
-        return RolloutSteps.parse(steps == null ? "" : steps);
-      } catch (LimitExceededException outOfBounds) {
-        throw outOfBounds;
-      } catch (IllegalArgumentException malformed) {
-        throw ServiceException.invalidField(
-            field + ".steps", "is invalid: " + malformed.getMessage());
-      }
-    }
-
-    private Selector where(String field) {
-      try {
-        return where == null ? Selector.all() : Selector.parse(where);
-      } catch (SelectorException malformed) {
-        throw ServiceException.invalidField(
-            field + ".where", "is not a valid selector: " + malformed.getMessage());
-      }
+      return new ChangeRequests.PropertyEdit(key, value, line == null ? 0 : line, false);
     }
   }
 
   /**
    * Returns the changes, without validating their contents.
    *
-   * @param mayReveal whether the caller may decrypt an item
    * @throws ServiceException if the body is malformed
    */
-  public List<ChangeRequests.Wish> wishes(Predicate<String> mayReveal) {
-    if (changes == null || changes.isEmpty()) {
+  public List<ChangeRequests.Wish> toChanges() {
+    if (changes.isEmpty()) {
       throw new ServiceException(
               ErrorCode.MISSING_FIELD, "Field 'changes' must list at least one item.")
           .with("field", ItemChanges.FIELD);
@@ -147,7 +100,7 @@ public record ChangeRequestBody(@Nullable List<@Nullable WantedItem> changes) {
     Limits.atMost("request.items", changes.size(), ConfigLimits.REQUEST_ITEMS_MAX, "items");
     return ItemChanges.read(
         changes,
-        WantedItem::item,
+        ProposedChange::item,
         (change, item, field) ->
             new ChangeRequests.Wish(
                 item,
@@ -155,12 +108,10 @@ public record ChangeRequestBody(@Nullable List<@Nullable WantedItem> changes) {
                 metadata(change),
                 change.base,
                 plan(change, field),
-                change.property == null
-                    ? null
-                    : change.property.edit(field + ".property", mayReveal.test(item))));
+                change.property == null ? null : change.property.edit(field + ".property")));
   }
 
-  private static @Nullable Content content(String item, WantedItem change, String field) {
+  private static @Nullable Content content(String item, ProposedChange change, String field) {
     Bytes data =
         change.content != null
             ? Bytes.utf8(change.content)
@@ -188,17 +139,42 @@ public record ChangeRequestBody(@Nullable List<@Nullable WantedItem> changes) {
     }
   }
 
-  private static @Nullable RolloutPlan plan(WantedItem change, String field) {
+  private static @Nullable RolloutPlan plan(ProposedChange change, String field) {
     if (change.rollout == null) {
       return null;
     }
     if (change.delete != null && change.delete) {
       throw ServiceException.invalidField(field + ".rollout", "cannot be combined with 'delete'");
     }
-    return change.rollout.plan(field + ".rollout");
+    PlannedRollout rollout = change.rollout;
+    RolloutSteps steps =
+        parse(
+            field + ".rollout.steps",
+            rollout.steps() == null ? "" : rollout.steps(),
+            RolloutSteps::parse);
+    if (!steps.endsWithAll()) {
+      // The approval covers every step up to the final promotion.
+      throw ServiceException.invalidField(
+          field + ".rollout.steps", "must end with 100, for example 5:10m,25:1h,100");
+    }
+    Selector where =
+        rollout.where() == null
+            ? Selector.all()
+            : parse(field + ".rollout.where", rollout.where(), Selector::parse);
+    return RolloutPlan.of(steps, where, rollout.failures() == null ? 0 : rollout.failures());
   }
 
-  private static MetadataChange metadata(WantedItem change) {
+  private static <T> T parse(String field, String text, Function<String, T> parser) {
+    try {
+      return parser.apply(text);
+    } catch (LimitExceededException outOfBounds) {
+      throw outOfBounds;
+    } catch (IllegalArgumentException malformed) {
+      throw ServiceException.invalidField(field, "is invalid: " + malformed.getMessage());
+    }
+  }
+
+  private static MetadataChange metadata(ProposedChange change) {
     return new MetadataChange(
         change.owner,
         change.description,

@@ -1,0 +1,27 @@
+package dev.muster.protocol.rest.config;
+
+import dev.muster.service.RequestLimits;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.ws.rs.DefaultValue;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.jboss.resteasy.reactive.RestQuery;
+import org.jspecify.annotations.Nullable;
+
+/** The parameters of a list that is paginated by descending number. */
+public record NumberedPageParams(
+    @Parameter(description = "The maximum number of results")
+        @RestQuery
+        @Min(1)
+        @Max(RequestLimits.PAGE_ITEMS_MAX)
+        @DefaultValue("" + RequestLimits.PAGE_ITEMS_DEFAULT)
+        int limit,
+    @Parameter(description = "Includes only lower numbers. Pass `next` of the previous page")
+        @RestQuery
+        @Min(1)
+        @Nullable Long before) {
+
+  public long upperBound() {
+    return before == null ? Long.MAX_VALUE : before;
+  }
+}

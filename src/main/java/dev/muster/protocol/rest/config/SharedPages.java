@@ -1,0 +1,29 @@
+package dev.muster.protocol.rest.config;
+
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.ResponseCache;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+
+/** Encodes a page once for all the polls that a service returns it to. */
+@Singleton
+public class SharedPages {
+  public static final String DESCRIPTION =
+      "Each page scans at most 10,000 entries. Follow `next` even if a page is empty.";
+
+  private final ResponseCache cache;
+
+  SharedPages(ResponseCache cache) {
+    this.cache = cache;
+  }
+
+  public Uni<HttpResult> encode(Versioned<?> result) {
+    return Workers.run(result.large(), () -> HttpResult.from(result, this::withPage));
+  }
+
+  private HttpResult withPage(HttpResult head, Object page) {
+    return head.withJson(cache.json("page@" + System.identityHashCode(page), page, () -> page));
+  }
+}

@@ -1,0 +1,95 @@
+package dev.muster.protocol.rest.config.rollout;
+
+import dev.muster.config.ConfigLimits;
+import dev.muster.config.rollout.RolloutPlan.Pace;
+import dev.muster.config.rollout.RolloutSteps;
+import dev.muster.core.LimitExceededException;
+import dev.muster.selector.AddressRange;
+import dev.muster.selector.Selector;
+import dev.muster.service.ServiceException;
+import dev.muster.service.config.rollout.RolloutSpec;
+import dev.muster.subscriber.ClientIdentity;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.jboss.resteasy.reactive.RestQuery;
+import org.jspecify.annotations.Nullable;
+
+/** The parameters that select a rollout's clients and control its progress. */
+public record RolloutParams(
+    @Parameter(description = "The percentage of clients to target, among those matching `where`")
+        @RestQuery
+        @Min(0)
+        @Max(100)
+        @Nullable Integer percent,
+    @Parameter(description = "A label selector, for example `zone in (a, b), version != 1`")
+        @RestQuery
+        @Nullable String where,
+    @Parameter(description = "Comma-separated client names") @RestQuery @Nullable String clients,
+    @Parameter(description = "Targets this many of the named clients currently watching the item")
+        @RestQuery
+        @Min(1)
+        @Max(100)
+        @Nullable Integer count,
+    @Parameter(description = "Comma-separated addresses or ranges, for example `10.1.0.0/16`")
+        @RestQuery
+        @Nullable String addresses,
+    @Parameter(description = "Percentages with durations, such as `5:10m,25:1h,100`. 100 promotes")
+        @RestQuery
+        @Nullable String steps,
+    @Parameter(description = "How many clients may fail (default 0). One more halts the rollout")
+        @RestQuery
+        @Min(0)
+        @Max(ConfigLimits.ROLLOUT_FAILURES_MAX)
+        @Nullable Integer failures,
+    @Parameter(
+            description =
+                "`paused` holds the current step; `halted` returns all clients to the published content")
+        @RestQuery
+        @Schema(enumeration = {"running", "paused", "halted"})
+        @Nullable String state) {
+
+  RolloutSpec toSpec() {
+    return new RolloutSpec(
+        percent,
+        parse("where", where, Selector::parse),
+        parse("clients", clients, text -> new TreeSet<>(split(text, RolloutParams::clientName))),
+        count,
+        parse("addresses", addresses, text -> split(text, AddressRange::parse)),
+        parse("steps", steps, RolloutSteps::parse),
+        failures,
+        pace(state));
+  }
+
+  static @Nullable Pace pace(@Nullable String state) {
+    return state == null ? null : Pace.valueOf(state.toUpperCase(Locale.ROOT));
+  }
+
+  private static <V> @Nullable V parse(
+      String name, @Nullable String text, Function<String, V> parser) {
+    try {
+      return text == null ? null : parser.apply(text);
+    } catch (LimitExceededException outOfBounds) {
+      throw outOfBounds;
+    } catch (IllegalArgumentException malformed) {
+      throw ServiceException.invalidParameter(name, "is invalid: " + malformed.getMessage());
+    }
+  }
+
+  private static <V> List<V> split(String text, Function<String, V> parser) {
+    return text.isEmpty() ? List.of() : Stream.of(text.split(",", -1)).map(parser).toList();
+  }
+
+  private static String clientName(String name) {
+    if (!ClientIdentity.isName(name)) {
+      throw new IllegalArgumentException("'" + name + "' is not a valid client name");
+    }
+    return name;
+  }
+}

@@ -1,0 +1,90 @@
+package dev.muster.protocol.rest.namespace;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.config.ConfigLimits;
+import dev.muster.config.Namespaces;
+import dev.muster.config.Quota;
+import dev.muster.config.history.Retention;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.core.Limits;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import dev.muster.service.namespace.Namespace.Freeze;
+import java.time.DateTimeException;
+import java.time.OffsetDateTime;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** The settings to change in a namespace. */
+public record NamespaceBody(
+    @Schema(maxLength = ConfigLimits.DESCRIPTION_BYTES_MAX) @Nullable String description,
+    @Nullable HistoryBody history,
+    @Schema(minimum = "0", maximum = "" + Namespaces.INSTANCES_MAX_MAX) @Nullable Long instancesMax,
+    @Schema(minimum = "0", maximum = "" + ConfigLimits.ITEMS_MAX) @Nullable Long itemsMax,
+    @Schema(minimum = "0", maximum = "" + Limits.DATA_BUDGET_BYTES_MAX) @Nullable Long bytesMax,
+    @Schema(minimum = "0", maximum = "" + ConfigLimits.APPROVALS_MAX) @Nullable Integer approvals,
+    @Schema(maxItems = ConfigLimits.FREEZES_MAX) @Nullable List<@Nullable Freeze> freezes,
+    @Nullable Boolean appNamedLayers) {
+
+  /** Retention settings. {@code days} is a JSON node to distinguish null from omitted. */
+  public record HistoryBody(
+      @Schema(minimum = "1", maximum = "" + ConfigLimits.RELEASES_KEPT_MAX)
+          @Nullable Integer releasesMax,
+      @Schema(
+              implementation = Integer.class,
+              nullable = true,
+              minimum = "1",
+              maximum = "" + ConfigLimits.HISTORY_DAYS_MAX,
+              description = "Null means unlimited")
+          @Nullable JsonNode days,
+      @Schema(minimum = "1", maximum = "" + ConfigLimits.HISTORY_DAYS_MAX)
+          @Nullable Integer deletedDays) {}
+
+  Namespaces.Wish toSettings() {
+    return new Namespaces.Wish(
+        description,
+        history == null
+            ? Retention.Wish.NONE
+            : new Retention.Wish(history.releasesMax, days(history.days), history.deletedDays),
+        instancesMax,
+        new Quota.Wish(itemsMax, bytesMax),
+        new ChangeRule.Wish(
+            approvals,
+            freezes == null ? null : freezes.stream().map(NamespaceBody::freeze).toList()),
+        appNamedLayers);
+  }
+
+  private static @Nullable Integer days(@Nullable JsonNode days) {
+    if (days == null) {
+      return null;
+    }
+    if (days.isNull()) {
+      return 0;
+    }
+    if (!days.isIntegralNumber()) {
+      throw ServiceException.invalidField("history.days", "must be an integer or null");
+    }
+    long number = days.canConvertToLong() ? days.longValue() : Long.MAX_VALUE;
+    Limits.between("history.days", number, 1, ConfigLimits.HISTORY_DAYS_MAX, "days");
+    return (int) number;
+  }
+
+  private static ChangeRule.Freeze freeze(@Nullable Freeze freeze) {
+    if (freeze == null || freeze.reason() == null) {
+      throw new ServiceException(
+              ErrorCode.MISSING_FIELD, "A freeze requires 'from', 'until' and 'reason'.")
+          .with("field", "freezes");
+    }
+    return new ChangeRule.Freeze(millis(freeze.from()), millis(freeze.until()), freeze.reason());
+  }
+
+  private static long millis(@Nullable String time) {
+    try {
+      return OffsetDateTime.parse(time == null ? "" : time).toInstant().toEpochMilli();
+    } catch (DateTimeException | ArithmeticException malformed) {
+      throw ServiceException.invalidField(
+          "freezes", "needs timestamps in 'from' and 'until', such as 2027-01-31T06:00:00Z");
+    }
+  }
+}

@@ -1,0 +1,135 @@
+package dev.muster.service.config.history;
+
+import dev.muster.config.history.Releases;
+import dev.muster.config.history.Releases.Release;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ContentDiff;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.core.State;
+import dev.muster.format.diff.TextDiff;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.SecretAccess;
+import dev.muster.service.config.history.Diff.DiffRow;
+import dev.muster.service.config.history.Diff.PropertyDiff;
+import dev.muster.service.config.schema.ValidationError;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.ReadOptions;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Compares a release with another one or with unpublished content. Release 0 is empty. */
+@Singleton
+public class DiffService {
+  private final Configs configs;
+  private final BlockingQueries queries;
+  private final SecretAccess secrets;
+
+  DiffService(Configs configs, BlockingQueries queries, SecretAccess secrets) {
+    this.configs = configs;
+    this.queries = queries;
+    this.secrets = secrets;
+  }
+
+  /**
+   * What to compare with, and how to render the result.
+   *
+   * @param from null for the preceding release
+   * @param rows whether to include a side-by-side diff
+   */
+  public record DiffOptions(@Nullable Integer from, int contextLines, boolean rows) {}
+
+  private record Side(String label, @Nullable ReleaseSummary release, @Nullable Content content) {
+    static final Side EMPTY = new Side("/dev/null", null, null);
+
+    static Side of(ItemKey key, Release release) {
+      return new Side(
+          key.name() + " (release " + release.number() + ")",
+          ReleaseSummary.of(release),
+          release.action() == Releases.Action.DELETED ? null : release.held());
+    }
+  }
+
+  /** Compares two releases. If {@code to} is null, it is the latest one. */
+  public Uni<Versioned<Diff>> compare(
+      Call call, ItemKey key, @Nullable Integer to, DiffOptions options, ReadOptions read) {
+    Function<State, Diff> reader =
+        state -> {
+          NamespaceChecks.requireExists(state, key.namespace());
+          if (state.tree().find(Releases.of(key.namespace(), key.name())) == null
+              && Configs.find(state, key.namespace(), key.name()) == null) {
+            throw HistoryService.noHistory(key);
+          }
+          Side after = find(state, key, to, Long.MAX_VALUE);
+          Side before =
+              find(state, key, options.from, after.release == null ? 0 : after.release.release());
+          return diff(call, state, key, before, after, options);
+        };
+    return call.perform(Action.READ, key.address())
+        .run(() -> queries.readOnWorker(call, read, reader));
+  }
+
+  /** Compares and validates content without publishing it. */
+  public Uni<Versioned<Diff>> preview(
+      Call call, ItemKey key, Content content, DiffOptions options, ReadOptions read) {
+    Function<State, Diff> reader =
+        state -> {
+          NamespaceChecks.requireExists(state, key.namespace());
+          Side before = find(state, key, options.from, Long.MAX_VALUE);
+          Side after = new Side(key.name() + " (not published)", null, content);
+          return diff(call, state, key, before, after, options);
+        };
+    return call.perform(Action.READ, key.address())
+        .run(() -> queries.readOnWorker(call, read, reader));
+  }
+
+  /** Finds a release by number or, without one, the latest release before another. */
+  private static Side find(State state, ItemKey key, @Nullable Integer number, long before) {
+    if (number == null) {
+      var latest = Releases.page(state, key.namespace(), key.name(), before, 1).releases();
+      return latest.isEmpty() ? Side.EMPTY : Side.of(key, latest.get(0));
+    }
+    if (number == 0) {
+      return Side.EMPTY;
+    }
+    Release release = Releases.find(state, key.namespace(), key.name(), number);
+    if (release == null) {
+      throw new ServiceException(
+          ErrorCode.UNKNOWN_RELEASE,
+          "Release %s of '%s' does not exist or is no longer retained."
+              .formatted(number, key.name()));
+    }
+    return Side.of(key, release);
+  }
+
+  private Diff diff(Call call, State state, ItemKey key, Side from, Side to, DiffOptions options) {
+    ContentDiff diff =
+        ContentDiff.between(
+            key.name(),
+            from.content == null ? null : secrets.open(call, state, key, from.content),
+            to.content == null ? null : secrets.open(call, state, key, to.content));
+    TextDiff lines = diff.lines();
+    var keys = diff.keys();
+    return new Diff(
+        key.namespace(),
+        key.name(),
+        from.release,
+        to.release,
+        diff.same(),
+        lines == null ? null : lines.unified(from.label, to.label, options.contextLines),
+        lines == null || !options.rows ? null : lines.rows().stream().map(DiffRow::of).toList(),
+        keys == null ? null : keys.stream().map(PropertyDiff::of).toList(),
+        to.release != null || to.content == null
+            ? null
+            : ValidationError.allOf(
+                configs.fault(state, key.namespace(), key.name(), to.content, ItemMetadata.NONE)));
+  }
+}

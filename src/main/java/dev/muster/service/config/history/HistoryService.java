@@ -1,0 +1,150 @@
+package dev.muster.service.config.history;
+
+import dev.muster.config.Precondition;
+import dev.muster.config.history.Histories;
+import dev.muster.config.history.Releases;
+import dev.muster.config.history.Releases.Release;
+import dev.muster.config.item.Configs;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.Cursor;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.ItemWritten;
+import dev.muster.service.config.PublishWarnings;
+import dev.muster.service.namespace.NamespaceQueries;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.StateQuery;
+import dev.muster.service.watch.WatchPoint;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Lists and restores the releases of items, including deleted items. */
+@Singleton
+public class HistoryService {
+  private final Configs configs;
+  private final BlockingQueries queries;
+  private final NamespaceQueries lists;
+  private final PublishWarnings warnings;
+
+  HistoryService(
+      Configs configs, BlockingQueries queries, NamespaceQueries lists, PublishWarnings warnings) {
+    this.configs = configs;
+    this.queries = queries;
+    this.lists = lists;
+    this.warnings = warnings;
+  }
+
+  /**
+   * The latest release of an item.
+   *
+   * @param restorable the latest release that has content
+   */
+  public record HistorySummary(
+      String name,
+      boolean deleted,
+      long release,
+      String action,
+      String at,
+      long revision,
+      String author,
+      String message,
+      @Nullable Long restorable) {
+    static HistorySummary of(Histories.History history) {
+      Release newest = history.newest();
+      Release content = history.content();
+      return new HistorySummary(
+          history.item(),
+          history.isDeleted(),
+          newest.number(),
+          newest.action().text(),
+          Instant.ofEpochMilli(newest.millis()).toString(),
+          newest.revision(),
+          newest.publication().author(),
+          newest.publication().message(),
+          content == null ? null : content.number());
+    }
+  }
+
+  public record HistoryPage(
+      String namespace, List<HistorySummary> items, @Nullable String next, long revision) {}
+
+  public record ReleasePage(
+      String namespace,
+      String name,
+      List<ReleaseSummary> releases,
+      @Nullable Long next,
+      long revision) {}
+
+  public Uni<Versioned<HistoryPage>> list(
+      Call call, String namespace, boolean deletedOnly, Cursor cursor, ReadOptions options) {
+    BiFunction<State, Long, HistoryPage> reader =
+        (state, version) -> {
+          var page = Histories.page(state, namespace, cursor.after(), cursor.limit(), deletedOnly);
+          var found = page.histories().stream().map(HistorySummary::of).toList();
+          String next = page.next() == null ? null : cursor.next(page.next());
+          return new HistoryPage(namespace, found, next, version);
+        };
+    return call.perform(Action.READ, Addresses.configs(namespace))
+        .run(() -> lists.poll(call, options, namespace, Releases::of, reader));
+  }
+
+  /** Lists the releases with a number below {@code before}, newest first. */
+  public Uni<Versioned<ReleasePage>> releases(
+      Call call, ItemKey key, long before, int limit, ReadOptions options) {
+    Path path = Releases.of(key.namespace(), key.name());
+    StateQuery<ReleasePage> query =
+        state -> {
+          NamespaceChecks.requireExists(state, key.namespace());
+          if (state.tree().find(path) == null) {
+            throw noHistory(key);
+          }
+          long version = state.tree().subtreeRevision(path);
+          return Observation.of(
+              version,
+              () -> {
+                var page = Releases.page(state, key.namespace(), key.name(), before, limit);
+                var found = page.releases().stream().map(ReleaseSummary::of).toList();
+                Long next = page.more() ? found.get(found.size() - 1).release() : null;
+                return new ReleasePage(key.namespace(), key.name(), found, next, version);
+              });
+        };
+    return call.perform(Action.READ, key.address())
+        .run(() -> queries.poll(call, options, WatchPoint.subtree(path), query));
+  }
+
+  /** Publishes an earlier release as a new one. */
+  public Uni<Versioned<ItemWritten>> rollBack(
+      Call call, ItemKey key, long release, Precondition precondition) {
+    return call.perform(Action.CONFIG_RESTORE, key.address())
+        .run(
+            () -> {
+              var write =
+                  call.fenced(configs, configs::over)
+                      .rollback(
+                          key.namespace(), key.name(), release, call.publication(), precondition);
+              return Uni.createFrom()
+                  .completionStage(write)
+                  .flatMap(outcome -> warnings.written(call, key, outcome));
+            });
+  }
+
+  static ServiceException noHistory(ItemKey key) {
+    return new ServiceException(
+        ErrorCode.UNKNOWN_ITEM,
+        "Item '%s' does not exist in namespace '%s' and has no history."
+            .formatted(key.name(), key.namespace()));
+  }
+}

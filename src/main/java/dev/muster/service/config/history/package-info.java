@@ -1,0 +1,5 @@
+/** Release history, diffs and rollbacks. */
+@NullMarked
+package dev.muster.service.config.history;
+
+import org.jspecify.annotations.NullMarked;

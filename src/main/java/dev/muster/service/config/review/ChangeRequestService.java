@@ -1,0 +1,245 @@
+package dev.muster.service.config.review;
+
+import dev.muster.access.Address;
+import dev.muster.access.Identity;
+import dev.muster.access.TreeAddresses;
+import dev.muster.access.Verb;
+import dev.muster.audit.Act;
+import dev.muster.config.Outcome;
+import dev.muster.config.item.Configs;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.review.ChangeRequests;
+import dev.muster.config.review.ChangeRequests.Actor;
+import dev.muster.config.review.ChangeRequests.Wish;
+import dev.muster.config.review.ChangeReviews;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.config.Outcomes;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** Creates, reviews and publishes change requests. Permissions are checked on each item. */
+@Singleton
+public class ChangeRequestService {
+  /** The prefix of a name that is declared by the caller instead of authenticated. */
+  private static final String UNVERIFIED = "said:";
+
+  private static final Duration SCHEDULE_AHEAD_MAX = Duration.ofDays(366);
+
+  private final ChangeRequests requests;
+  private final ChangeReviews reviews;
+
+  ChangeRequestService(ChangeRequests requests, ChangeReviews reviews) {
+    this.requests = requests;
+    this.reviews = reviews;
+  }
+
+  /**
+   * Identifies a request.
+   *
+   * @param version the version that it must have, or 0 for any
+   */
+  public record RequestRef(String namespace, long number, long version) {
+    public RequestRef {
+      NamespaceChecks.requireName(namespace);
+    }
+  }
+
+  public record RequestWritten(String namespace, long number, long revision) {}
+
+  /** What a reviewer can do. */
+  public enum Review {
+    APPROVE(Action.CHANGE_REQUEST_APPROVE),
+    UNAPPROVE(Action.CHANGE_REQUEST_UNAPPROVE),
+    REJECT(Action.CHANGE_REQUEST_REJECT),
+    COMMENT(Action.CHANGE_REQUEST_COMMENT);
+
+    private final Action action;
+
+    Review(Action action) {
+      this.action = action;
+    }
+  }
+
+  public Uni<Versioned<RequestWritten>> create(Call call, String namespace, List<Wish> changes) {
+    Action action = Action.CHANGE_REQUEST_CREATE;
+    return call.perform(action, Addresses.configs(NamespaceChecks.requireName(namespace)))
+        .submit(
+            () ->
+                requests.create(
+                    namespace, authorize(call, namespace, changes), name(call), call.publication()),
+            outcome -> {
+              Versioned<RequestWritten> result = written(namespace, outcome);
+              call.act(action, ChangeRequests.subject(namespace, result.get().number), Map.of());
+              return result.createdIf(true);
+            });
+  }
+
+  /** Replaces the changes and resets the approvals. */
+  public Uni<Versioned<RequestWritten>> replace(Call call, RequestRef ref, List<Wish> changes) {
+    return write(
+        call,
+        Action.CHANGE_REQUEST_PUT,
+        ref,
+        () ->
+            requests.revise(
+                ref.namespace,
+                ref.number,
+                authorize(call, ref.namespace, changes),
+                publisher(call, ref),
+                call.publication()));
+  }
+
+  public Uni<Versioned<RequestWritten>> withdraw(Call call, RequestRef ref) {
+    return write(
+        call,
+        Action.CHANGE_REQUEST_DELETE,
+        ref,
+        () -> requests.withdraw(ref.namespace, ref.number, publisher(call, ref)));
+  }
+
+  public Uni<Versioned<RequestWritten>> rebase(Call call, RequestRef ref) {
+    return write(
+        call,
+        Action.CHANGE_REQUEST_REBASE,
+        ref,
+        () -> requests.rebase(ref.namespace, ref.number, publisher(call, ref)));
+  }
+
+  /** Records a review with the call's message. */
+  public Uni<Versioned<RequestWritten>> review(Call call, RequestRef ref, Review review) {
+    return write(call, review.action, ref, () -> submitReview(call, ref, review));
+  }
+
+  /** Publishes all items atomically. A namespace administrator can force this during a freeze. */
+  public Uni<Versioned<RequestWritten>> publish(Call call, RequestRef ref, boolean force) {
+    Action action = force ? Action.CHANGE_REQUEST_FORCE_PUBLISH : Action.CHANGE_REQUEST_PUBLISH;
+    Address address = force ? Addresses.namespace(ref.namespace) : Addresses.configs(ref.namespace);
+    return call.perform(action, address)
+        .submit(
+            () -> {
+              Act override = force ? call.act(action, subject(ref), Map.of()) : null;
+              return requests.publish(ref.namespace, ref.number, publisher(call, ref), override);
+            },
+            outcome -> written(ref.namespace, outcome));
+  }
+
+  public Uni<Versioned<RequestWritten>> schedule(Call call, RequestRef ref, Instant at) {
+    return write(
+        call,
+        Action.CHANGE_REQUEST_SCHEDULE,
+        ref,
+        () -> {
+          Instant now = Instant.now();
+          if (!at.isAfter(now) || !at.isBefore(now.plus(SCHEDULE_AHEAD_MAX))) {
+            throw ServiceException.invalidParameter(
+                "at", "must be in the future, at most one year ahead");
+          }
+          call.act(Action.CHANGE_REQUEST_SCHEDULE, subject(ref), Map.of("at", at.toString()));
+          return requests.schedule(
+              ref.namespace, ref.number, at.toEpochMilli(), publisher(call, ref));
+        });
+  }
+
+  private CompletionStage<Outcome> submitReview(Call call, RequestRef ref, Review review) {
+    if (ref.version == 0 && (review == Review.APPROVE || review == Review.REJECT)) {
+      throw ServiceException.invalidParameter(
+          "version", "is required: the version of the request that you reviewed");
+    }
+    String message = call.publication().message();
+    if (message.isBlank() && (review == Review.COMMENT || review == Review.REJECT)) {
+      throw ServiceException.invalidParameter("message", "is required to comment or reject");
+    }
+    if (name(call).equals(UNVERIFIED)) {
+      throw ServiceException.invalidParameter(
+          "author", "is required when you are not authenticated");
+    }
+    call.act(
+        review.action,
+        subject(ref),
+        ref.version == 0 ? Map.of() : Map.of("version", Long.toString(ref.version)));
+    Actor actor =
+        review == Review.COMMENT
+            ? actor(call, ref, Verb.APPROVE, Verb.PUBLISH)
+            : actor(call, ref, Verb.APPROVE);
+    return switch (review) {
+      case APPROVE -> reviews.approve(ref.namespace, ref.number, ref.version, actor, message);
+      case UNAPPROVE -> reviews.unapprove(ref.namespace, ref.number, actor, message);
+      case REJECT -> reviews.reject(ref.namespace, ref.number, ref.version, actor, message);
+      case COMMENT -> reviews.comment(ref.namespace, ref.number, actor, message);
+    };
+  }
+
+  private static Uni<Versioned<RequestWritten>> write(
+      Call call, Action action, RequestRef ref, Supplier<CompletionStage<Outcome>> write) {
+    return call.perform(action, Addresses.configs(ref.namespace))
+        .submit(write, outcome -> written(ref.namespace, outcome));
+  }
+
+  private static Versioned<RequestWritten> written(String namespace, Outcome outcome) {
+    var request = (Outcome.Requested) Outcomes.accepted(outcome);
+    return Versioned.at(
+        request.revision(), new RequestWritten(namespace, request.number(), request.revision()));
+  }
+
+  private static String subject(RequestRef ref) {
+    return ChangeRequests.subject(ref.namespace, ref.number);
+  }
+
+  private static String name(Call call) {
+    Identity identity = call.caller().identity();
+    return identity == Identity.ANYONE ? UNVERIFIED + call.declaredAuthor() : identity.name();
+  }
+
+  private static Actor publisher(Call call, RequestRef ref) {
+    return actor(call, ref, Verb.PUBLISH);
+  }
+
+  /** Returns an actor that needs one of the verbs on each item, and the expected version. */
+  private static Actor actor(Call call, RequestRef ref, Verb... anyOf) {
+    return new Actor(
+        name(call),
+        request -> {
+          for (ChangeRequest.Item item : request.items()) {
+            Address on = Addresses.item(ref.namespace, item.name());
+            if (Arrays.stream(anyOf).noneMatch(verb -> call.may(verb, on))) {
+              call.require(anyOf[0], on);
+            }
+          }
+          if (ref.version != 0 && ref.version != request.version()) {
+            throw Outcomes.error(request.versionConflict(ref.version));
+          }
+        });
+  }
+
+  private static List<Wish> authorize(Call call, String namespace, List<Wish> changes) {
+    return changes.stream().map(change -> authorize(call, namespace, change)).toList();
+  }
+
+  /** Checks the permissions for a change, and decides whether its edit may decrypt the item. */
+  private static Wish authorize(Call call, String namespace, Wish change) {
+    Address on = TreeAddresses.of(Configs.path(namespace, change.item()).segments());
+    call.require(Verb.PUBLISH, on);
+    var edit = change.property();
+    if (edit == null) {
+      return change;
+    }
+    call.require(Verb.READ, on); // Errors can quote the current content.
+    edit =
+        new ChangeRequests.PropertyEdit(
+            edit.key(), edit.value(), edit.line(), call.may(Verb.REVEAL, on));
+    return new Wish(
+        change.item(), change.content(), change.metadata(), change.base(), change.plan(), edit);
+  }
+}

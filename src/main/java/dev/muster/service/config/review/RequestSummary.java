@@ -1,0 +1,54 @@
+package dev.muster.service.config.review;
+
+import dev.muster.config.review.ChangeRequest;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A change request without its contents.
+ *
+ * @param version the version to pass when approving or rejecting
+ * @param makers the identities that created or edited it, which cannot review it
+ * @param at the scheduled publication time
+ * @param missed why the scheduled publication failed
+ */
+public record RequestSummary(
+    long number,
+    String state,
+    long version,
+    List<String> makers,
+    String author,
+    String message,
+    List<String> items,
+    List<Approval> approvals,
+    @Nullable String at,
+    @Nullable String missed,
+    String created,
+    String modified,
+    long revision) {
+
+  /** An approval of the current version. */
+  public record Approval(String by, String at) {}
+
+  static RequestSummary of(ChangeRequest request) {
+    return new RequestSummary(
+        request.number(),
+        request.state(),
+        request.version(),
+        List.copyOf(request.makers()),
+        request.publication().author(),
+        request.publication().message(),
+        request.items().stream().map(ChangeRequest.Item::name).toList(),
+        request.approvals().entrySet().stream()
+            .map(
+                each ->
+                    new Approval(each.getKey(), Instant.ofEpochMilli(each.getValue()).toString()))
+            .toList(),
+        request.atMillis() == 0 ? null : Instant.ofEpochMilli(request.atMillis()).toString(),
+        request.missed().isEmpty() ? null : request.missed(),
+        Instant.ofEpochMilli(request.node().stat().createdMillis()).toString(),
+        Instant.ofEpochMilli(request.node().stat().modifiedMillis()).toString(),
+        request.node().stat().subtreeRevision());
+  }
+}

@@ -1,0 +1,118 @@
+package dev.muster.service.config.review;
+
+import dev.muster.config.Outcome;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ContentDiff;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.core.Node;
+import dev.muster.core.State;
+import dev.muster.format.diff.TextDiff;
+import dev.muster.service.Payload;
+import dev.muster.service.config.schema.ValidationError;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The proposed state of one item.
+ *
+ * @param secret whether the content is hidden because it or the item is secret
+ * @param differs the names of the metadata fields that change
+ * @param moved whether the item has changed since {@code base}, so that the request needs a rebase
+ * @param unified the diff against the current item; null for secret or binary content
+ * @param problem why the item cannot be published now
+ */
+public record RequestedItem(
+    String item,
+    boolean delete,
+    @Nullable String contentType,
+    @Nullable String content,
+    @Nullable String contentBase64,
+    boolean secret,
+    @Nullable String owner,
+    @Nullable String description,
+    @Nullable Map<String, String> labels,
+    List<String> differs,
+    @Nullable PlannedRollout rollout,
+    long base,
+    boolean moved,
+    @Nullable String unified,
+    @Nullable String problem,
+    List<ValidationError> problems) {
+  private static final int CONTEXT_LINES = 3;
+
+  /**
+   * The rollout that publishing starts.
+   *
+   * @param steps such as {@code 5:10m,25:1h,100}; must end with 100
+   * @param where a label selector for the canary clients
+   * @param failures how many client failures are tolerated; 0 if omitted
+   */
+  @Schema(requiredProperties = "steps")
+  public record PlannedRollout(
+      @Nullable String steps, @Nullable String where, @Nullable Integer failures) {
+    static PlannedRollout of(RolloutPlan plan) {
+      String where = plan.audience().where().toString();
+      return new PlannedRollout(
+          plan.steps().toString(), where.isEmpty() ? null : where, plan.failuresMax());
+    }
+  }
+
+  static RequestedItem of(
+      State state,
+      String namespace,
+      ChangeRequest.Item item,
+      boolean open,
+      Outcome.@Nullable Refused rejection) {
+    Node current = Configs.find(state, namespace, item.name());
+    Content content = item.content();
+    boolean secret = (content != null && content.isSealed()) || item.becameSecret(state, namespace);
+    Payload payload = content == null || secret ? Payload.NONE : Payload.of(content.data());
+    return new RequestedItem(
+        item.name(),
+        item.isDeletion(),
+        content == null ? null : content.type(),
+        payload.content(),
+        payload.contentBase64(),
+        secret,
+        content == null ? null : item.metadata().owner(),
+        content == null ? null : item.metadata().description(),
+        content == null ? null : item.metadata().labels(),
+        current == null || content == null ? List.of() : changedFields(current, item, content),
+        item.plan() == null ? null : PlannedRollout.of(item.plan()),
+        item.base(),
+        open && item.moved(state, namespace),
+        open && !secret ? diff(current == null ? null : Content.of(current), item) : null,
+        rejection == null ? null : rejection.detail(),
+        ValidationError.allOf(rejection));
+  }
+
+  private static List<String> changedFields(
+      Node current, ChangeRequest.Item item, Content content) {
+    ItemMetadata before = ItemMetadata.of(current.attributes());
+    ItemMetadata after = item.plan() == null ? item.metadata() : before; // A rollout keeps it.
+    Map<String, Boolean> same = new LinkedHashMap<>();
+    same.put("type", Configs.contentType(current).equals(content.type()));
+    same.put("owner", before.owner().equals(after.owner()));
+    same.put("description", before.description().equals(after.description()));
+    same.put("labels", before.labels().equals(after.labels()));
+    same.values().removeIf(Boolean::booleanValue);
+    return List.copyOf(same.keySet());
+  }
+
+  private static @Nullable String diff(@Nullable Content before, ChangeRequest.Item item) {
+    TextDiff lines =
+        before != null && before.isSealed() ? null : ContentDiff.lines(before, item.content());
+    return lines == null
+        ? null
+        : lines.unified(
+            before == null ? "/dev/null" : item.name(),
+            item.content() == null ? "/dev/null" : item.name() + " (requested)",
+            CONTEXT_LINES);
+  }
+}

@@ -1,0 +1,283 @@
+package dev.muster.service.config.rollout;
+
+import dev.muster.config.Outcome;
+import dev.muster.config.Precondition;
+import dev.muster.config.delivery.Deliveries;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.Publication;
+import dev.muster.config.rollout.Audience;
+import dev.muster.config.rollout.Audience.Recipient;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.RolloutPlan.Pace;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.core.State;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.Cursor;
+import dev.muster.service.Deleted;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.Payload;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.ItemWritten;
+import dev.muster.service.config.Outcomes;
+import dev.muster.service.config.PublishWarnings;
+import dev.muster.service.config.SecretAccess;
+import dev.muster.service.namespace.NamespaceQueries;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.StateQuery;
+import dev.muster.service.watch.WatchPoint;
+import dev.muster.subscriber.ClusterListeners;
+import dev.muster.subscriber.ItemListeners;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Manages canary rollouts. Preconditions apply to the rollout, not to its item. */
+@Singleton
+public class RolloutService {
+  private final Rollouts rollouts;
+  private final BlockingQueries queries;
+  private final NamespaceQueries lists;
+  private final ClusterListeners listeners;
+  private final SecretAccess secrets;
+  private final PublishWarnings warnings;
+
+  RolloutService(
+      Rollouts rollouts,
+      BlockingQueries queries,
+      NamespaceQueries lists,
+      ClusterListeners listeners,
+      SecretAccess secrets,
+      PublishWarnings warnings) {
+    this.rollouts = rollouts;
+    this.queries = queries;
+    this.lists = lists;
+    this.listeners = listeners;
+    this.secrets = secrets;
+    this.warnings = warnings;
+  }
+
+  /**
+   * A rollout with its content, unless that is a secret that the caller may not reveal.
+   *
+   * @param applied how many clients reported that they applied the content
+   * @param given whether the rollout targets the tested client
+   */
+  public record RolloutDetail(
+      String namespace,
+      RolloutSummary rollout,
+      int applied,
+      int failed,
+      @Nullable String content,
+      @Nullable String contentBase64,
+      @Nullable Boolean given,
+      @Nullable String why,
+      long revision) {}
+
+  public record RolloutPage(
+      String namespace, List<RolloutSummary> rollouts, @Nullable String next, long revision) {}
+
+  public record NamespacedRollout(String namespace, RolloutSummary rollout) {}
+
+  public record AllRolloutsPage(List<NamespacedRollout> rollouts, @Nullable String next) {}
+
+  public Uni<Versioned<RolloutPage>> list(
+      Call call, String namespace, Cursor cursor, ReadOptions options) {
+    BiFunction<State, Long, RolloutPage> reader =
+        (state, version) -> {
+          var page = Rollouts.page(state, namespace, cursor.after(), cursor.limit());
+          var found = page.rollouts().stream().map(RolloutSummary::of).toList();
+          String next = page.more() ? cursor.next(found.get(found.size() - 1).name()) : null;
+          return new RolloutPage(namespace, found, next, version);
+        };
+    return call.perform(Action.READ, Addresses.configs(namespace))
+        .run(() -> lists.poll(call, options, namespace, Rollouts::of, reader));
+  }
+
+  public Uni<Versioned<AllRolloutsPage>> listAll(
+      Call call, @Nullable Pace pace, Cursor cursor, ReadOptions options) {
+    NamespaceQueries.EntryReader<NamespacedRollout> reader =
+        (namespace, name, node) -> {
+          Rollout rollout = Rollouts.read(name, node);
+          return rollout == null || (pace != null && rollout.plan().pace() != pace)
+              ? null
+              : new NamespacedRollout(namespace, RolloutSummary.of(rollout));
+        };
+    return call.perform(Action.READ, Addresses.NAMESPACES)
+        .run(
+            () -> lists.pollAll(call, options, Rollouts.ALL, cursor, reader, AllRolloutsPage::new));
+  }
+
+  /** Returns an item's rollout and, if a client is given, whether the rollout targets it. */
+  public Uni<Versioned<RolloutDetail>> get(
+      Call call, ItemKey key, @Nullable Recipient client, ReadOptions options) {
+    WatchPoint point = WatchPoint.subtree(Rollouts.of(key.namespace(), key.name()));
+    StateQuery<RolloutDetail> query =
+        state -> {
+          NamespaceChecks.requireExists(state, key.namespace());
+          Rollout rollout = Rollouts.find(state, key.namespace(), key.name());
+          if (rollout == null) {
+            String detail = "Item '" + key.name() + "' has no rollout in progress.";
+            return Observation.absent(
+                () -> new ServiceException(ErrorCode.UNKNOWN_ROLLOUT, detail));
+          }
+          long version = rollout.node().stat().modifiedRevision();
+          return Observation.of(version, () -> detail(call, state, key, rollout, client))
+              .slowIf(
+                  Content.of(rollout.content()).isSealed()
+                      || Deliveries.isMuch(state, key.namespace(), key.name()));
+        };
+    return call.perform(Action.READ, key.address())
+        .run(() -> queries.poll(call, options, point, query));
+  }
+
+  /**
+   * Starts a rollout, or replaces its content.
+   *
+   * @param base the revision that the item must have, or 0 for any
+   */
+  public Uni<Versioned<ItemWritten>> put(
+      Call call,
+      ItemKey key,
+      Content content,
+      RolloutSpec spec,
+      long base,
+      Precondition precondition) {
+    if (!spec.hasTargets()) {
+      throw noTargets();
+    }
+    return write(
+        call,
+        Action.ROLLOUT_PUT,
+        key,
+        spec.count() != null,
+        watchers -> {
+          Publication publication = call.publication();
+          RolloutPlan plan = spec.initialPlan(watchers, publication.message());
+          return fenced(call)
+              .put(key.namespace(), key.name(), content, plan, base, publication, precondition);
+        });
+  }
+
+  public Uni<Versioned<ItemWritten>> update(
+      Call call, ItemKey key, RolloutSpec spec, Precondition precondition) {
+    if (spec.isEmpty()) {
+      throw noTargets();
+    }
+    String message = call.publication().message();
+    return write(
+        call,
+        Action.ROLLOUT_CHANGE,
+        key,
+        spec.count() != null,
+        watchers ->
+            fenced(call)
+                .change(
+                    key.namespace(),
+                    key.name(),
+                    plan -> spec.applyTo(plan, watchers, message),
+                    precondition));
+  }
+
+  /** Publishes the rollout's content to all clients. */
+  public Uni<Versioned<ItemWritten>> promote(Call call, ItemKey key, Precondition precondition) {
+    return write(
+        call,
+        Action.ROLLOUT_PROMOTE,
+        key,
+        false,
+        unused ->
+            fenced(call).promote(key.namespace(), key.name(), call.publication(), precondition));
+  }
+
+  /** Returns all clients to the published content. */
+  public Uni<Versioned<Deleted>> abort(Call call, ItemKey key, Precondition precondition) {
+    return call.perform(Action.ROLLOUT_DELETE, key.address())
+        .submit(
+            () -> fenced(call).drop(key.namespace(), key.name(), precondition),
+            outcome -> Outcomes.deleted(outcome, key.name()));
+  }
+
+  private Rollouts fenced(Call call) {
+    return call.fenced(rollouts, rollouts::over);
+  }
+
+  private Uni<Versioned<ItemWritten>> write(
+      Call call,
+      Action action,
+      ItemKey key,
+      boolean needsWatchers,
+      Function<List<String>, CompletionStage<Outcome>> write) {
+    Uni<List<String>> watchers =
+        needsWatchers
+            ? Uni.createFrom()
+                .completionStage(() -> listeners.ofItem(key.path(), RequestLimits.PAGE_ITEMS_MAX))
+                .map(RolloutService::shuffledNames)
+            : Uni.createFrom().item(List.of());
+    return call.perform(action, key.address())
+        .run(
+            () ->
+                watchers
+                    .flatMap(names -> Uni.createFrom().completionStage(write.apply(names)))
+                    .flatMap(outcome -> warnings.written(call, key, outcome)));
+  }
+
+  private static List<String> shuffledNames(ItemListeners watchers) {
+    // Names are stored as a comma-separated list.
+    List<String> names =
+        watchers.some().stream()
+            .map(watcher -> watcher.standing().identity().client())
+            .filter(name -> name != null && !name.contains(","))
+            .distinct()
+            .collect(Collectors.toCollection(ArrayList::new));
+    Collections.shuffle(names, ThreadLocalRandom.current());
+    return names;
+  }
+
+  private RolloutDetail detail(
+      Call call, State state, ItemKey key, Rollout rollout, @Nullable Recipient client) {
+    Content stored = Content.of(rollout.content());
+    Payload payload =
+        stored.isSealed() && !SecretAccess.tryReveal(call, key)
+            ? Payload.NONE
+            : Payload.of(secrets.open(call, state, key, stored).data());
+    var results =
+        Deliveries.of(state, key.namespace(), key.name(), rollout.revision()).stream()
+            .map(Deliveries.DeliveryRecord::result)
+            .toList();
+    Audience.Verdict verdict = client == null ? null : rollout.judge(client);
+    return new RolloutDetail(
+        key.namespace(),
+        RolloutSummary.of(rollout),
+        Collections.frequency(results, Deliveries.Result.APPLIED),
+        Collections.frequency(results, Deliveries.Result.FAILED),
+        payload.content(),
+        payload.contentBase64(),
+        verdict == null ? null : verdict.isIn(),
+        verdict == null ? null : verdict.why(),
+        rollout.node().stat().modifiedRevision());
+  }
+
+  private static ServiceException noTargets() {
+    return ServiceException.invalidParameter(
+        "percent",
+        "or one of 'where', 'clients', 'count', 'addresses' and 'steps' is required to select"
+            + " the target clients");
+  }
+}

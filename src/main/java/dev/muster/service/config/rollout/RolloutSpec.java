@@ -1,0 +1,88 @@
+package dev.muster.service.config.rollout;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.muster.config.rollout.Audience;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.config.rollout.RolloutPlan.Pace;
+import dev.muster.config.rollout.RolloutSteps;
+import dev.muster.selector.AddressRange;
+import dev.muster.selector.Selector;
+import dev.muster.service.ServiceException;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes to a rollout's plan. Null keeps the current value.
+ *
+ * @param count adds watching clients at random until this many are targeted by name
+ */
+public record RolloutSpec(
+    @Nullable Integer percent,
+    @Nullable Selector where,
+    @Nullable SortedSet<String> clients,
+    @Nullable Integer count,
+    @Nullable List<AddressRange> addresses,
+    @Nullable RolloutSteps steps,
+    @Nullable Integer failuresMax,
+    @Nullable Pace pace) {
+
+  public RolloutSpec {
+    if (count != null && where != null) {
+      throw ServiceException.invalidParameter("count", "cannot be combined with 'where'");
+    }
+  }
+
+  public boolean isEmpty() {
+    return !hasTargets() && failuresMax == null && pace == null;
+  }
+
+  boolean hasTargets() {
+    return Stream.of(percent, where, clients, count, addresses, steps).anyMatch(Objects::nonNull);
+  }
+
+  /** Returns the plan of a new rollout. A selector alone targets all clients that match it. */
+  RolloutPlan initialPlan(List<String> watchers, String message) {
+    Integer firstStep = steps == null ? null : steps.after(0);
+    int defaultPercent = firstStep != null ? firstStep : where == null ? 0 : 100;
+    var audience = new Audience(defaultPercent, Selector.all(), new TreeSet<>(), List.of());
+    return applyTo(RolloutPlan.of(audience, RolloutSteps.NONE, 0), watchers, message);
+  }
+
+  RolloutPlan applyTo(RolloutPlan before, List<String> watchers, String message) {
+    Audience audience = before.audience();
+    var plan =
+        new RolloutPlan(
+            new Audience(
+                requireNonNullElse(percent, audience.percent()),
+                requireNonNullElse(where, audience.where()),
+                fillToCount(requireNonNullElse(clients, audience.clients()), watchers),
+                requireNonNullElse(addresses, audience.addresses())),
+            requireNonNullElse(steps, before.steps()),
+            requireNonNullElse(failuresMax, before.failuresMax()),
+            before.pace(),
+            before.why(),
+            before.approvals());
+    return pace == null ? plan : plan.at(pace, pace == Pace.RUNNING ? "" : message);
+  }
+
+  private SortedSet<String> fillToCount(SortedSet<String> before, List<String> watchers) {
+    SortedSet<String> names = new TreeSet<>(before);
+    Iterator<String> candidates = watchers.iterator();
+    while (count != null && names.size() < count) {
+      if (!candidates.hasNext()) {
+        throw ServiceException.invalidParameter(
+            "count",
+            "is %d, but only %d named client(s) are watching the item"
+                .formatted(count, names.size()));
+      }
+      names.add(candidates.next());
+    }
+    return names;
+  }
+}

@@ -1,0 +1,64 @@
+package dev.muster.service.config.rollout;
+
+import dev.muster.config.item.Configs;
+import dev.muster.config.rollout.Audience;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.selector.AddressRange;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A rollout without its content.
+ *
+ * @param revision the version of the new content that targeted clients receive
+ * @param why why it is paused or halted
+ * @param next the percentage of the next automatic step
+ * @param failures how many client failures are tolerated
+ */
+public record RolloutSummary(
+    String name,
+    long revision,
+    String state,
+    @Nullable String why,
+    int percent,
+    String where,
+    List<String> clients,
+    List<String> addresses,
+    @Nullable String steps,
+    @Nullable Integer next,
+    @Nullable String nextAt,
+    int failures,
+    String author,
+    String message,
+    String contentType,
+    int size,
+    String begun,
+    String modified) {
+
+  static RolloutSummary of(Rollout rollout) {
+    RolloutPlan plan = rollout.plan();
+    Audience audience = plan.audience();
+    Integer next = rollout.next();
+    return new RolloutSummary(
+        rollout.item(),
+        rollout.revision(),
+        plan.pace().text(),
+        plan.why().isEmpty() ? null : plan.why(),
+        audience.percent(),
+        audience.where().toString(),
+        List.copyOf(audience.clients()),
+        audience.addresses().stream().map(AddressRange::toString).toList(),
+        plan.steps().steps().isEmpty() ? null : plan.steps().toString(),
+        next,
+        next == null ? null : Instant.ofEpochMilli(rollout.dueMillis()).toString(),
+        plan.failuresMax(),
+        rollout.publication().author(),
+        rollout.publication().message(),
+        Configs.contentType(rollout.content()),
+        rollout.content().data().length(),
+        Instant.ofEpochMilli(rollout.node().stat().createdMillis()).toString(),
+        Instant.ofEpochMilli(rollout.node().stat().modifiedMillis()).toString());
+  }
+}

@@ -1,0 +1,142 @@
+package dev.muster.service.config.schema;
+
+import dev.muster.access.Verb;
+import dev.muster.config.Outcome;
+import dev.muster.config.Precondition;
+import dev.muster.config.schema.Schemas;
+import dev.muster.core.Bytes;
+import dev.muster.core.State;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.Cursor;
+import dev.muster.service.Deleted;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.Outcomes;
+import dev.muster.service.namespace.NamespaceQueries;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.WatchPoint;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Manages the JSON Schemas of items and folders. Writes also need the read permission, because a
+ * rejection discloses the content of existing items.
+ */
+@Singleton
+public class SchemaService {
+  private final Schemas schemas;
+  private final BlockingQueries queries;
+  private final NamespaceQueries lists;
+
+  SchemaService(Schemas schemas, BlockingQueries queries, NamespaceQueries lists) {
+    this.schemas = schemas;
+    this.queries = queries;
+    this.lists = lists;
+  }
+
+  public record SchemaDocument(Schemas.Scope scope, Bytes json) {}
+
+  public record SchemaSummary(
+      String target, String scope, int size, long revision, String created, String modified) {
+    static SchemaSummary of(Schemas.Schema schema) {
+      var stat = schema.node().stat();
+      return new SchemaSummary(
+          schema.target(),
+          schema.scope().text(),
+          schema.node().data().length(),
+          stat.modifiedRevision(),
+          Instant.ofEpochMilli(stat.createdMillis()).toString(),
+          Instant.ofEpochMilli(stat.modifiedMillis()).toString());
+    }
+  }
+
+  public record SchemaPage(
+      String namespace, List<SchemaSummary> schemas, @Nullable String next, long revision) {}
+
+  public record SchemaWritten(
+      String namespace, String target, String scope, long revision, String result) {}
+
+  public Uni<Versioned<SchemaPage>> list(
+      Call call, String namespace, Cursor cursor, ReadOptions options) {
+    BiFunction<State, Long, SchemaPage> reader =
+        (state, version) -> {
+          var page = Schemas.page(state, namespace, cursor.after(), cursor.limit());
+          var found = page.schemas().stream().map(SchemaSummary::of).toList();
+          String next = page.more() ? cursor.next(found.get(found.size() - 1).target()) : null;
+          return new SchemaPage(namespace, found, next, version);
+        };
+    return call.perform(Action.READ, Addresses.configs(namespace))
+        .run(() -> lists.poll(call, options, namespace, Schemas::of, reader));
+  }
+
+  public Uni<Versioned<SchemaDocument>> get(Call call, ItemKey target, ReadOptions options) {
+    WatchPoint point = WatchPoint.node(Schemas.of(target.namespace(), target.name()));
+    return call.perform(Action.READ, target.address())
+        .run(() -> queries.poll(call, options, point, state -> observe(state, target)));
+  }
+
+  /** Sets a schema. Fails if existing items violate it, unless violations are allowed. */
+  public Uni<Versioned<SchemaWritten>> put(
+      Call call,
+      ItemKey target,
+      SchemaDocument schema,
+      boolean allowViolations,
+      Precondition precondition) {
+    return call.perform(Action.SCHEMA_PUT, target.address())
+        .requiring(Verb.READ, target.address())
+        .submit(
+            () ->
+                fenced(call)
+                    .put(
+                        target.namespace(),
+                        target.name(),
+                        schema.scope,
+                        schema.json,
+                        allowViolations,
+                        precondition),
+            outcome -> written(target, schema.scope.text(), Outcomes.written(outcome)));
+  }
+
+  public Uni<Versioned<Deleted>> delete(Call call, ItemKey target, Precondition precondition) {
+    return call.perform(Action.SCHEMA_DELETE, target.address())
+        .requiring(Verb.READ, target.address())
+        .submit(
+            () -> fenced(call).delete(target.namespace(), target.name(), precondition),
+            outcome -> Outcomes.deleted(outcome, target.name()));
+  }
+
+  private Schemas fenced(Call call) {
+    return call.fenced(schemas, schemas::over);
+  }
+
+  private static Observation<SchemaDocument> observe(State state, ItemKey target) {
+    NamespaceChecks.requireExists(state, target.namespace());
+    var schema = Schemas.find(state, target.namespace(), target.name());
+    if (schema == null) {
+      String detail = "No schema is set for '" + target.name() + "'.";
+      return Observation.absent(() -> new ServiceException(ErrorCode.UNKNOWN_SCHEMA, detail));
+    }
+    return Observation.of(
+        schema.node().stat().modifiedRevision(),
+        () -> new SchemaDocument(schema.scope(), schema.node().data()));
+  }
+
+  private static Versioned<SchemaWritten> written(
+      ItemKey key, String scope, Outcome.Written write) {
+    long revision = write.stat().modifiedRevision();
+    return Outcomes.versioned(
+        write,
+        new SchemaWritten(key.namespace(), key.name(), scope, revision, Outcomes.result(write)));
+  }
+}

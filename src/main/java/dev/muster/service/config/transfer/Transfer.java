@@ -1,0 +1,133 @@
+package dev.muster.service.config.transfer;
+
+import dev.muster.config.Outcome;
+import dev.muster.config.effective.Applications;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.ContentDiff;
+import dev.muster.config.transfer.Bundle;
+import dev.muster.config.transfer.Plan;
+import dev.muster.config.transfer.Transfers;
+import dev.muster.format.diff.TextDiff;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.config.Outcomes;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The changes that an import or copy applied or, in a dry run, would apply. */
+public record Transfer(
+    String namespace,
+    boolean dryRun,
+    String origin,
+    int created,
+    int replaced,
+    int deleted,
+    int unchanged,
+    List<TransferStep> steps,
+    List<SkippedFile> skipped,
+    List<String> warnings) {
+  private static final int CONTEXT_LINES = 3;
+
+  /**
+   * The change to one item.
+   *
+   * @param result null in a dry run, and for an unchanged item
+   * @param secret true if the item is stored as a secret; its diff is never returned
+   */
+  public record TransferStep(
+      String name,
+      String action,
+      @Nullable String result,
+      @Nullable Long revision,
+      @Nullable String problem,
+      @Nullable String unified,
+      @Nullable Boolean secret) {
+    static TransferStep of(Plan.Step step, @Nullable Outcome outcome, @Nullable String diff) {
+      String result = null;
+      Long revision = null;
+      String problem = null;
+      if (outcome instanceof Outcome.Written written) {
+        result = Outcomes.result(written);
+        revision = written.stat().modifiedRevision();
+      } else if (outcome instanceof Outcome.Deleted deletion) {
+        result = "deleted";
+        revision = deletion.revision();
+      } else if (outcome instanceof Outcome.Refused refused) {
+        result = "refused";
+        problem = refused.detail();
+      }
+      String action = step.action().name().toLowerCase(Locale.ROOT);
+      return new TransferStep(
+          step.name(), action, result, revision, problem, diff, step.isSecret() ? true : null);
+    }
+  }
+
+  public record SkippedFile(String file, String why) {}
+
+  static Transfer of(
+      String namespace,
+      Bundle bundle,
+      Plan plan,
+      TransferOptions options,
+      List<Transfers.Done> writes,
+      List<String> publishWarnings) {
+    Map<String, Outcome> outcomes = new HashMap<>();
+    writes.forEach(write -> outcomes.put(write.step().name(), write.outcome()));
+    List<TransferStep> steps = new ArrayList<>();
+    int diffCharsLeft = options.diff() ? RequestLimits.TRANSFER_DIFF_CHARS_MAX : 0;
+    for (Plan.Step step : plan.steps()) {
+      String diff = diffCharsLeft > 0 ? diff(step) : null;
+      diffCharsLeft -= diff == null ? 0 : diff.length();
+      steps.add(TransferStep.of(step, outcomes.get(step.name()), diffCharsLeft < 0 ? null : diff));
+    }
+    List<Plan.Action> actions = plan.steps().stream().map(Plan.Step::action).toList();
+    return new Transfer(
+        namespace,
+        options.dryRun(),
+        bundle.origin(),
+        Collections.frequency(actions, Plan.Action.CREATE),
+        Collections.frequency(actions, Plan.Action.REPLACE),
+        Collections.frequency(actions, Plan.Action.DELETE),
+        Collections.frequency(actions, Plan.Action.UNCHANGED),
+        steps,
+        bundle.skipped().stream().map(each -> new SkippedFile(each.file(), each.why())).toList(),
+        Stream.of(bundle.warnings(), plan.warnings(), misplaced(plan), publishWarnings)
+            .flatMap(List::stream)
+            .toList());
+  }
+
+  private static @Nullable String diff(Plan.Step step) {
+    if (step.isSecret() || step.action() == Plan.Action.UNCHANGED) {
+      return null;
+    }
+    Content before = step.before() == null ? null : Content.of(step.before());
+    Content after = step.after() == null ? null : step.after().content();
+    TextDiff lines = ContentDiff.lines(before, after);
+    return lines == null
+        ? null
+        : lines.unified(
+            before == null ? "/dev/null" : step.name(),
+            after == null ? "/dev/null" : step.name(),
+            CONTEXT_LINES);
+  }
+
+  private static List<String> misplaced(Plan plan) {
+    return plan.steps().stream()
+        .filter(step -> step.action() == Plan.Action.CREATE)
+        .map(Plan.Step::name)
+        .filter(Applications::isMisplaced)
+        .limit(1)
+        .map(
+            item ->
+                "Files such as '"
+                    + item
+                    + "' are not layers of any application. Import their folder with root=FOLDER,"
+                    + " or name them in muster.include.")
+        .toList();
+  }
+}

@@ -1,0 +1,13 @@
+package dev.muster.service.config.transfer;
+
+import dev.muster.config.transfer.Plan;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How an import or copy is applied.
+ *
+ * @param diff whether the result includes a diff of each text item
+ * @param expectedVersion the version that a dry run returned, to fail if items have changed since
+ */
+public record TransferOptions(
+    Plan.Mode mode, boolean dryRun, boolean diff, @Nullable Long expectedVersion) {}

@@ -1,0 +1,202 @@
+package dev.muster.service.config.transfer;
+
+import dev.muster.access.Address;
+import dev.muster.access.Verb;
+import dev.muster.config.Namespaces;
+import dev.muster.config.Outcome;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Publication;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.config.transfer.Bundle;
+import dev.muster.config.transfer.MusterArchive;
+import dev.muster.config.transfer.Plan;
+import dev.muster.config.transfer.Transfers;
+import dev.muster.core.State;
+import dev.muster.ledger.Ledger;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.ConcurrencyLimit;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.ServiceException;
+import dev.muster.service.ServiceOperation;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.config.Outcomes;
+import dev.muster.service.config.PublishWarnings;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.ReadOptions;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+
+/** Exports, imports and copies many items. Only a few transfers run at once, to bound memory. */
+@Singleton
+public class TransferService {
+  private final ConcurrencyLimit limit =
+      new ConcurrencyLimit(
+          RequestLimits.TRANSFERS_AT_ONCE_MAX,
+          ErrorCode.TOO_MANY_TRANSFERS,
+          "imports, exports and copies");
+  private final Transfers transfers;
+  private final Ledger ledger;
+  private final BlockingQueries queries;
+  private final PublishWarnings warnings;
+
+  TransferService(
+      Transfers transfers, Ledger ledger, BlockingQueries queries, PublishWarnings warnings) {
+    this.transfers = transfers;
+    this.ledger = ledger;
+    this.queries = queries;
+    this.warnings = warnings;
+  }
+
+  /** Returns a zip archive of the items with a prefix, without secrets. */
+  public Uni<Versioned<byte[]>> export(
+      Call call, String namespace, String prefix, ReadOptions options) {
+    Function<State, byte[]> reader =
+        state ->
+            MusterArchive.write(
+                read(state, namespace, prefix), namespace, version(state, namespace));
+    return call.perform(Action.READ, Addresses.configs(NamespaceChecks.requireName(namespace)))
+        .run(() -> limit.run(() -> queries.readOnWorker(call, options, reader)));
+  }
+
+  /**
+   * Validates a bundle, then publishes each item unless it was changed concurrently.
+   *
+   * @param folder the destination folder, or empty for the whole namespace
+   * @param source subscribed to only after authorization, and within the concurrency limit
+   */
+  public Uni<Versioned<Transfer>> importBundle(
+      Call call, String namespace, String folder, Uni<Bundle> source, TransferOptions options) {
+    var job = new Job(call, namespace, folder.isEmpty() ? "" : folder + '/', options);
+    if (!folder.isEmpty()) {
+      Configs.path(namespace, folder); // Rejects an invalid name before the source is read.
+    }
+    Uni<Versioned<Transfer>> work =
+        source.flatMap(bundle -> job.run(state -> bundle.under(folder), state -> 0));
+    return job.operation(Action.CONFIG_IMPORT).run(() -> limit.run(() -> work));
+  }
+
+  /** Imports the items with a prefix from another namespace. The version covers both. */
+  public Uni<Versioned<Transfer>> copy(
+      Call call, String from, String to, String prefix, TransferOptions options) {
+    var job = new Job(call, to, prefix, options);
+    if (!Namespaces.isName(from)) {
+      throw ServiceException.invalidParameter("from", "must be the name of the source namespace");
+    }
+    if (from.equals(to)) {
+      throw ServiceException.invalidParameter("from", "must differ from the destination namespace");
+    }
+    Uni<Versioned<Transfer>> work =
+        job.run(state -> read(state, from, prefix), state -> version(state, from));
+    return job.operation(Action.CONFIG_COPY)
+        .requiring(Verb.READ, Addresses.configs(from))
+        .run(() -> limit.run(() -> work));
+  }
+
+  private static Bundle read(State state, String namespace, String prefix) {
+    NamespaceChecks.requireExists(state, namespace);
+    return Bundle.of(state, namespace, prefix);
+  }
+
+  private static long version(State state, String namespace) {
+    return state.tree().subtreeRevision(Namespaces.configs(namespace));
+  }
+
+  /** One transfer into a namespace. */
+  private final class Job {
+    private final Call call;
+    private final String namespace;
+    private final String prefix;
+    private final TransferOptions options;
+    private final Publication publication;
+
+    Job(Call call, String namespace, String prefix, TransferOptions options) {
+      this.call = call;
+      this.namespace = NamespaceChecks.requireName(namespace);
+      this.prefix = prefix;
+      this.options = options;
+      this.publication = call.publication();
+    }
+
+    /** Also requires the read permission, because the result discloses existing content. */
+    ServiceOperation operation(Action action) {
+      Address configs = Addresses.configs(namespace);
+      return call.perform(options.dryRun() ? Action.TRANSFER_DRY_RUN : action, configs)
+          .requiring(Verb.READ, configs);
+    }
+
+    Uni<Versioned<Transfer>> run(
+        Function<State, Bundle> source, ToLongFunction<State> sourceVersion) {
+      return Uni.createFrom()
+          .completionStage(ledger::fresh)
+          .emitOn(Infrastructure.getDefaultWorkerPool())
+          .flatMap(
+              state -> {
+                NamespaceChecks.requireExists(state, namespace);
+                long version =
+                    Math.max(version(state, namespace), sourceVersion.applyAsLong(state));
+                checkVersion(state, version);
+                return apply(state, version, source.apply(state));
+              });
+    }
+
+    private void checkVersion(State state, long actual) {
+      Long expected = options.expectedVersion();
+      if (expected != null && expected != actual) {
+        throw new ServiceException(
+                ErrorCode.REVISION_CONFLICT,
+                "Items have changed since revision " + expected + ". Repeat the dry run.")
+            .with("actual", actual)
+            .at(state);
+      }
+    }
+
+    private Uni<Versioned<Transfer>> apply(State state, long version, Bundle bundle) {
+      Plan plan = transfers.plan(state, namespace, prefix, bundle, options.mode());
+      if (options.dryRun()) {
+        Transfer planned = Transfer.of(namespace, bundle, plan, options, List.of(), List.of());
+        return Uni.createFrom()
+            .item(Versioned.at(state.revision(), planned).withVersion(version).largeIf(true));
+      }
+      Outcome.Refused blocked = ChangeRule.refusal(state, namespace);
+      if (blocked != null) {
+        throw Outcomes.error(blocked).at(state);
+      }
+      Publication described =
+          publication.message().isEmpty() && !bundle.origin().isEmpty()
+              ? new Publication(publication.author(), "from " + bundle.origin())
+              : publication;
+      return Uni.createFrom()
+          .completionStage(() -> transfers.run(namespace, plan, described))
+          .flatMap(writes -> Workers.run(true, () -> report(bundle, plan, writes)));
+    }
+
+    private Versioned<Transfer> report(Bundle bundle, Plan plan, List<Transfers.Done> writes) {
+      State state = ledger.local();
+      Set<String> items = plan.steps().stream().map(Plan.Step::name).collect(Collectors.toSet());
+      List<String> found = warnings.find(call, state, namespace, items);
+      Transfer transfer = Transfer.of(namespace, bundle, plan, options, writes, found);
+      long failed =
+          writes.stream().filter(write -> write.outcome() instanceof Outcome.Refused).count();
+      if (failed > 0) {
+        throw new ServiceException(
+                ErrorCode.INCOMPLETE_TRANSFER,
+                "%s of %s items were not written. Repeat the request to write the rest."
+                    .formatted(failed, writes.size()))
+            .with("transfer", transfer)
+            .at(state);
+      }
+      return Versioned.at(state.revision(), transfer).largeIf(true);
+    }
+  }
+}

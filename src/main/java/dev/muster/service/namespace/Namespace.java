@@ -1,0 +1,85 @@
+package dev.muster.service.namespace;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.muster.config.ConfigLimits;
+import dev.muster.config.Namespaces;
+import dev.muster.config.Quota;
+import dev.muster.config.history.Retention;
+import dev.muster.config.item.Configs;
+import dev.muster.config.review.ChangeRule;
+import dev.muster.core.Node;
+import dev.muster.core.State;
+import java.time.Instant;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A namespace's settings. The usage in {@code items}, {@code services} and {@code bytes} is
+ * optional.
+ */
+public record Namespace(
+    String name,
+    String description,
+    long revision,
+    String created,
+    String modified,
+    HistoryRetention history,
+    long instancesMax,
+    long itemsMax,
+    long bytesMax,
+    int approvals,
+    List<Freeze> freezes,
+    boolean appNamedLayers,
+    @Nullable Integer items,
+    @Nullable Integer services,
+    @Nullable Long bytes) {
+
+  public record HistoryRetention(
+      int releasesMax,
+      @JsonInclude(JsonInclude.Include.ALWAYS)
+          @Schema(required = true, nullable = true, description = "Null means unlimited")
+          @Nullable Integer days,
+      int deletedDays) {}
+
+  /** A period in which items cannot be changed. */
+  @Schema(requiredProperties = {"from", "until", "reason"})
+  public record Freeze(
+      @Nullable String from,
+      @Nullable String until,
+      @Schema(maxLength = ConfigLimits.FREEZE_REASON_BYTES_MAX) @Nullable String reason) {
+    static Freeze of(ChangeRule.Freeze freeze) {
+      return new Freeze(
+          Instant.ofEpochMilli(freeze.fromMillis()).toString(),
+          Instant.ofEpochMilli(freeze.untilMillis()).toString(),
+          freeze.reason());
+    }
+  }
+
+  static Namespace of(State state, String name, Node node, boolean usage) {
+    Quota quota = Quota.of(node);
+    ChangeRule rule = ChangeRule.of(node);
+    Retention retention = Retention.of(node);
+    Node configs = state.tree().find(Namespaces.configs(name));
+    Node services = state.tree().find(Namespaces.services(name));
+    return new Namespace(
+        name,
+        Namespaces.description(node),
+        node.stat().modifiedRevision(),
+        Instant.ofEpochMilli(node.stat().createdMillis()).toString(),
+        Instant.ofEpochMilli(node.stat().modifiedMillis()).toString(),
+        new HistoryRetention(
+            retention.releasesMax(),
+            retention.days() == 0 ? null : retention.days(),
+            retention.deletedDays()),
+        Namespaces.instancesMax(node),
+        quota.itemsMax(),
+        quota.bytesMax(),
+        rule.approvals(),
+        rule.freezes().stream().map(Freeze::of).toList(),
+        Namespaces.hasAppNamedLayers(node),
+        usage ? (configs == null ? 0 : Configs.count(configs)) : null,
+        usage ? (services == null ? 0 : services.children().size()) : null,
+        usage ? Quota.bytes(state, name) : null);
+  }
+}

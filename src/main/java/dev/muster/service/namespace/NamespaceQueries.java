@@ -1,0 +1,167 @@
+package dev.muster.service.namespace;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.muster.config.ConfigLimits;
+import dev.muster.config.Namespaces;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.service.Call;
+import dev.muster.service.Cursor;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.Versioned;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.WatchPoint;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Long-polls the branches of the tree that have a node for each namespace. */
+@Singleton
+public class NamespaceQueries {
+  private static final int CACHED_ENTRIES_MAX = 10_000;
+
+  private final BlockingQueries queries;
+
+  /** Lets all polls that one change wakes share a scan. */
+  private final Cache<PageKey, Object> pages =
+      Caffeine.newBuilder()
+          .maximumWeight(CACHED_ENTRIES_MAX)
+          .<PageKey, Object>weigher((key, page) -> key.limit)
+          .build();
+
+  private record PageKey(Path branch, long version, String cursor, int limit) {}
+
+  /** Converts a child of a namespace's node, or returns null to skip it. */
+  public interface EntryReader<T> {
+    @Nullable T read(String namespace, String name, Node node);
+  }
+
+  NamespaceQueries(BlockingQueries queries) {
+    this.queries = queries;
+  }
+
+  /** Polls a subtree of an existing namespace. The reader also receives the subtree's version. */
+  public <P> Uni<Versioned<P>> poll(
+      Call call,
+      ReadOptions options,
+      String namespace,
+      Function<String, Path> subtree,
+      BiFunction<State, Long, P> reader) {
+    Path path = subtree.apply(NamespaceChecks.requireName(namespace));
+    return queries.poll(
+        call,
+        options,
+        WatchPoint.subtree(path),
+        state -> {
+          NamespaceChecks.requireExists(state, namespace);
+          Node node = state.tree().find(path);
+          long version = node == null ? Versioned.ABSENT : node.stat().subtreeRevision();
+          return Observation.of(version, () -> reader.apply(state, version));
+        });
+  }
+
+  /** Polls the entries of all namespaces, sorted by namespace and name. Pages are shared. */
+  public <T, P> Uni<Versioned<P>> pollAll(
+      Call call,
+      ReadOptions options,
+      Path branch,
+      Cursor cursor,
+      EntryReader<T> reader,
+      BiFunction<List<T>, @Nullable String, P> page) {
+    if (!cursor.after().isEmpty() && !cursor.after().contains("/")) {
+      throw Cursor.foreign();
+    }
+    return pollShared(
+        call, options, null, branch, cursor, state -> scan(state, branch, cursor, reader, page));
+  }
+
+  /**
+   * Polls a page that is shared between callers, and so must depend only on the branch and the
+   * cursor.
+   *
+   * @param namespace null if the branch covers all namespaces
+   */
+  public <P> Uni<Versioned<P>> pollShared(
+      Call call,
+      ReadOptions options,
+      @Nullable String namespace,
+      Path branch,
+      Cursor cursor,
+      Function<State, P> reader) {
+    return queries.poll(
+        call,
+        options,
+        WatchPoint.subtree(branch),
+        state -> {
+          if (namespace != null) {
+            NamespaceChecks.requireExists(state, namespace);
+          }
+          Node node = state.tree().find(branch);
+          if (node == null) {
+            return Observation.of(Versioned.ABSENT, () -> reader.apply(state));
+          }
+          // Deleting a namespace hides its entries before they are removed.
+          long version =
+              Math.max(
+                  node.stat().subtreeRevision(),
+                  namespace == null ? Namespaces.listRevision(state) : 0);
+          var key = new PageKey(branch, version, cursor.toString(), cursor.limit());
+          return Observation.of(version, () -> shared(key, () -> reader.apply(state)))
+              .slowIf(
+                  node.subtreeNodes() > RequestLimits.PAGE_ITEMS_MAX
+                      && pages.getIfPresent(key) == null);
+        });
+  }
+
+  /** Concurrent misses each scan, so that an event loop never waits for another thread. */
+  @SuppressWarnings("unchecked") // A cursor identifies its listing, which has one page type.
+  private <P> P shared(PageKey key, Supplier<P> scan) {
+    Object page = pages.getIfPresent(key);
+    return (P) (page != null ? page : pages.asMap().merge(key, scan.get(), (first, late) -> first));
+  }
+
+  private static <T, P> P scan(
+      State state,
+      Path branch,
+      Cursor cursor,
+      EntryReader<T> reader,
+      BiFunction<List<T>, @Nullable String, P> page) {
+    Node all = state.tree().find(branch);
+    if (all == null) {
+      return page.apply(List.of(), null);
+    }
+    String[] after = (cursor.after().isEmpty() ? "/" : cursor.after()).split("/", 2);
+    List<T> entries = new ArrayList<>();
+    int scanned = 0;
+    String last = "";
+    for (var parent : all.children().tailMap(after[0], true).entrySet()) {
+      String namespace = parent.getKey();
+      if (!Namespaces.exists(state, namespace)) {
+        continue;
+      }
+      String from = namespace.equals(after[0]) ? after[1] : "";
+      for (var child : parent.getValue().children().tailMap(from, false).entrySet()) {
+        T entry = reader.read(namespace, child.getKey(), child.getValue());
+        if (scanned++ == ConfigLimits.PAGE_LOOKED_AT_MAX
+            || (entry != null && entries.size() == cursor.limit())) {
+          return page.apply(entries, cursor.next(last));
+        }
+        if (entry != null) {
+          entries.add(entry);
+        }
+        last = namespace + "/" + child.getKey();
+      }
+    }
+    return page.apply(entries, null);
+  }
+}

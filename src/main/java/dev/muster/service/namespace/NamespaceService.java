@@ -1,0 +1,161 @@
+package dev.muster.service.namespace;
+
+import dev.muster.access.Address;
+import dev.muster.access.Roles;
+import dev.muster.config.Namespaces;
+import dev.muster.config.Outcome;
+import dev.muster.config.Precondition;
+import dev.muster.core.Node;
+import dev.muster.core.State;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.Cursor;
+import dev.muster.service.Deleted;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.Versioned;
+import dev.muster.service.config.Outcomes;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.StateQuery;
+import dev.muster.service.watch.WatchPoint;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Lists, configures and deletes namespaces. */
+@Singleton
+public class NamespaceService {
+  private final Namespaces namespaces;
+  private final BlockingQueries queries;
+
+  NamespaceService(Namespaces namespaces, BlockingQueries queries) {
+    this.namespaces = namespaces;
+    this.queries = queries;
+  }
+
+  public record NamespacePage(List<Namespace> namespaces, @Nullable String next, long revision) {}
+
+  public record NamespaceWritten(String name, long revision, String result) {}
+
+  /** Lists the namespaces in which the caller has any permission. Usage cannot be long-polled. */
+  public Uni<Versioned<NamespacePage>> list(
+      Call call, Cursor cursor, boolean usage, ReadOptions options) {
+    StateQuery<NamespacePage> query =
+        state -> {
+          Node roles = state.tree().find(Roles.PATH);
+          long version =
+              Math.max(
+                  state.tree().subtreeRevision(Namespaces.ALL),
+                  roles == null ? 0 : roles.stat().subtreeRevision());
+          return Observation.of(version, () -> page(call, state, cursor, usage));
+        };
+    return call.perform(Action.BROWSE, Address.ALL)
+        .run(
+            () ->
+                usage
+                    ? queries.readOnWorker(call, options, state -> page(call, state, cursor, true))
+                    : queries.poll(call, options, WatchPoint.subtree(Namespaces.ALL), query));
+  }
+
+  /** Returns a namespace. Usage cannot be long-polled. */
+  public Uni<Versioned<Namespace>> get(Call call, String name, boolean usage, ReadOptions options) {
+    WatchPoint point = WatchPoint.node(Namespaces.path(NamespaceChecks.requireName(name)));
+    StateQuery<Namespace> query =
+        state -> {
+          Node node = Namespaces.find(state, name);
+          return node == null
+              ? Observation.absent(() -> NamespaceChecks.unknown(name))
+              : Observation.of(
+                  node.stat().modifiedRevision(), () -> Namespace.of(state, name, node, false));
+        };
+    return call.perform(Action.BROWSE, address(name))
+        .run(
+            () ->
+                usage
+                    ? queries.readOnWorker(call, options, state -> withUsage(state, name))
+                    : queries.poll(call, options, point, query));
+  }
+
+  /** Creates a namespace, or updates the given settings. */
+  public Uni<Versioned<NamespaceWritten>> put(
+      Call call, String name, Namespaces.Wish settings, Precondition precondition) {
+    return call.perform(Action.NAMESPACE_PUT, address(name))
+        .submit(
+            () -> {
+              call.act(Action.NAMESPACE_PUT, "namespaces/" + name, auditFacts(settings));
+              return namespaces.put(name, settings, precondition);
+            },
+            outcome -> {
+              Outcome.Written written = Outcomes.written(outcome);
+              return Outcomes.versioned(
+                  written,
+                  new NamespaceWritten(
+                      name, written.stat().modifiedRevision(), Outcomes.result(written)));
+            });
+  }
+
+  /** Deletes a namespace, which must be empty unless {@code force} is set. */
+  public Uni<Versioned<Deleted>> delete(
+      Call call, String name, boolean force, Precondition precondition) {
+    return call.perform(Action.NAMESPACE_DELETE, address(name))
+        .submit(
+            () -> namespaces.delete(name, force, precondition),
+            outcome -> Outcomes.deleted(outcome, name));
+  }
+
+  private static Address address(String name) {
+    return Addresses.namespace(NamespaceChecks.requireName(name));
+  }
+
+  private static Namespace withUsage(State state, String name) {
+    Node node = Namespaces.find(state, name);
+    if (node == null) {
+      throw NamespaceChecks.unknown(name);
+    }
+    return Namespace.of(state, name, node, true);
+  }
+
+  private static NamespacePage page(Call call, State state, Cursor cursor, boolean usage) {
+    var page =
+        Namespaces.page(
+            state,
+            cursor.after(),
+            cursor.limit(),
+            name -> call.may(null, Addresses.namespace(name)));
+    List<Namespace> found =
+        page.namespaces().stream()
+            .map(entry -> Namespace.of(state, entry.getKey(), entry.getValue(), usage))
+            .toList();
+    return new NamespacePage(
+        found,
+        page.more() ? cursor.next(found.get(found.size() - 1).name()) : null,
+        state.tree().subtreeRevision(Namespaces.ALL));
+  }
+
+  /** The audit log must show who turned off a safeguard, such as reviews. */
+  private static Map<String, String> auditFacts(Namespaces.Wish settings) {
+    var rule = settings.rule();
+    Map<String, String> facts = new TreeMap<>();
+    if (settings.appNamedLayers() != null) {
+      facts.put("appNamedLayers", settings.appNamedLayers().toString());
+    }
+    if (rule.approvals() != null) {
+      facts.put("approvals", rule.approvals().toString());
+    }
+    if (rule.freezes() != null) {
+      facts.put(
+          "freezes",
+          rule.freezes().stream()
+              .map(Namespace.Freeze::of)
+              .map(freeze -> freeze.from() + "/" + freeze.until())
+              .collect(Collectors.joining(" ")));
+    }
+    return facts;
+  }
+}
