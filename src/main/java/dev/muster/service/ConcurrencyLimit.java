@@ -2,18 +2,17 @@ package dev.muster.service;
 
 import io.smallrye.mutiny.Uni;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-/**
- * Lets a few large pieces of work happen at once on this node, and refuses what is one too many.
- */
+/** Limits how many expensive operations run at once on this node, and rejects the rest. */
 public final class ConcurrencyLimit {
   private final Semaphore free;
   private final ErrorCode code;
   private final String detail;
 
   /**
-   * @param what is under way then, as in {@code 4 imports are under way}
+   * @param what names the operations in the error message, such as {@code imports}
    */
   public ConcurrencyLimit(int atOnceMax, ErrorCode code, String what) {
     this.free = new Semaphore(atOnceMax);
@@ -21,13 +20,15 @@ public final class ConcurrencyLimit {
     this.detail = "This node is already running " + atOnceMax + " " + what + ". Try again later.";
   }
 
-  /** Gives the turn back however the work ends. */
+  /** Runs the work, and releases its permit once however it ends. */
   public <T> Uni<T> run(Supplier<Uni<T>> work) {
     if (!free.tryAcquire()) {
       throw new ServiceException(code, detail).header("Retry-After", "1");
     }
+    // The callback runs a second time if the subscriber cancels after the work has ended.
+    AtomicInteger held = new AtomicInteger(1);
     try {
-      return work.get().onTermination().invoke(free::release);
+      return work.get().onTermination().invoke(() -> free.release(held.getAndSet(0)));
     } catch (RuntimeException refused) {
       free.release();
       throw refused;

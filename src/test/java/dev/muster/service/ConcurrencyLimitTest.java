@@ -41,4 +41,19 @@ class ConcurrencyLimitTest {
     first.cancel();
     run(() -> Uni.createFrom().item(HttpResult.of(200)));
   }
+
+  @Test
+  void cancellingFinishedWorkReleasesNoSecondPermit() {
+    turns
+        .run(() -> Uni.createFrom().item(1))
+        .flatMap(done -> Uni.createFrom().nothing())
+        .subscribe()
+        .with(never -> {})
+        .cancel();
+    run(() -> Uni.createFrom().nothing());
+    run(() -> Uni.createFrom().nothing());
+    assertEquals(
+        ErrorCode.TOO_MANY_SEARCHES,
+        assertThrows(ServiceException.class, () -> run(() -> Uni.createFrom().nothing())).code());
+  }
 }

@@ -15,6 +15,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -39,6 +40,7 @@ public class ChangesResource {
       operationId = "listChanges",
       summary = "List or long-poll changes to all items, newest first",
       description = SharedPages.DESCRIPTION)
+  @Produces(HttpResult.JSON)
   @APIResponseSchema(RecentChangePage.class)
   public Uni<HttpResult> list(
       @Parameter(description = "Filters by namespace") @RestQuery @Nullable String namespace,

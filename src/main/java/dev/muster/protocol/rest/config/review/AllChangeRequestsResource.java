@@ -12,6 +12,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
@@ -34,6 +35,7 @@ public class AllChangeRequestsResource {
       operationId = "listAllChangeRequests",
       summary = "List or long-poll the change requests of all namespaces, oldest first in each",
       description = SharedPages.DESCRIPTION)
+  @Produces(HttpResult.JSON)
   @APIResponseSchema(AllRequestsPage.class)
   public Uni<HttpResult> list(
       @Parameter(description = "Only open and scheduled requests") @RestQuery boolean open,

@@ -2,6 +2,7 @@ package dev.muster.protocol.rest.config.review;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
+import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.Numbers;
 import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.MaxBytes;
@@ -31,6 +32,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -84,6 +86,7 @@ public class ChangeRequestResource {
       description =
           "Validates the contents as publishing would. Requires `publish` permission on each item."
               + " A `property` edit also requires `read`, and `reveal` if the item is secret.")
+  @Produces(HttpResult.JSON)
   @APIResponseSchema(value = RequestWritten.class, responseCode = "201")
   @Performs(Action.CHANGE_REQUEST_CREATE)
   @Statuses(422)

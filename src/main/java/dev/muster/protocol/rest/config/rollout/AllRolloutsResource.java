@@ -12,6 +12,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -36,6 +37,7 @@ public class AllRolloutsResource {
       operationId = "listAllRollouts",
       summary = "List or long-poll the rollouts of all namespaces",
       description = SharedPages.DESCRIPTION)
+  @Produces(HttpResult.JSON)
   @APIResponseSchema(AllRolloutsPage.class)
   public Uni<HttpResult> list(
       @Parameter(description = "Filters by state")
