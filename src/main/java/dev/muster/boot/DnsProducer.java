@@ -4,6 +4,7 @@ import dev.muster.ledger.Ledger;
 import dev.muster.protocol.dns.DnsListener;
 import dev.muster.protocol.dns.DnsServer;
 import dev.muster.protocol.dns.DnsSettings;
+import dev.muster.service.discovery.PublicCatalog;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.StartupEvent;
@@ -55,7 +56,7 @@ class DnsProducer {
       return new Dns(
           new DnsServer(
               vertx,
-              ledger,
+              new PublicCatalog(ledger),
               settings,
               () -> ThreadLocalRandom.current().nextDouble(),
               new Meters(registry)),

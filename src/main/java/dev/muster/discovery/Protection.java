@@ -41,7 +41,7 @@ public record Protection(long sinceMillis, int lost, int of, double threshold, l
     return node == null ? null : node.data();
   }
 
-  static @Nullable Protection of(Node service) {
+  public static @Nullable Protection of(Node service) {
     Bytes stored = stored(service);
     return stored == null ? null : decode(stored);
   }

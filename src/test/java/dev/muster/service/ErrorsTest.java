@@ -76,14 +76,14 @@ class ErrorsTest {
       byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
       ServiceException problem =
           assertThrows(
-              ServiceException.class, () -> Json.decode(bytes, SessionsResource.Opening.class));
+              ServiceException.class, () -> Json.decode(bytes, SessionsResource.SessionBody.class));
       assertFalse(problem.detail().contains("Source"), problem.detail());
       assertFalse(problem.detail().contains("REDACTED"), problem.detail());
     }
     ServiceException problem =
         assertThrows(
             ServiceException.class,
-            () -> Json.decode(new byte[] {'{'}, SessionsResource.Opening.class));
+            () -> Json.decode(new byte[] {'{'}, SessionsResource.SessionBody.class));
     assertTrue(problem.detail().contains("line 1, column 1"), problem.detail());
   }
 

@@ -33,13 +33,8 @@ public final class DnsLimits {
   /** Instances whose answers are kept ready, of all services together. */
   public static final int KEPT_INSTANCES_MAX = 200_000;
 
-  static final int KEPT_SERVICES_MAX = 1_024;
-
   /** So many instances are looked through in about two milliseconds. */
   static final int AT_ONCE_INSTANCES_MAX = 5_000;
-
-  /** So many bytes of instances are decoded in about two milliseconds. */
-  static final int AT_ONCE_BYTES_MAX = 64 << 10;
 
   public static final int TTL_SECONDS_MAX = 3_600;
 

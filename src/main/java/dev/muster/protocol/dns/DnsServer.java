@@ -1,6 +1,6 @@
 package dev.muster.protocol.dns;
 
-import dev.muster.ledger.Ledger;
+import dev.muster.service.discovery.PublicCatalog;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -25,7 +25,7 @@ public final class DnsServer implements AutoCloseable {
   private static final int ATTEMPTS_MAX = 20;
 
   private final DnsSettings settings;
-  private final Answering answering;
+  private final QueryHandler handler;
   private final Connections connections = new Connections();
   private final Vertx vertx;
   private final int idleSeconds;
@@ -39,17 +39,17 @@ public final class DnsServer implements AutoCloseable {
    */
   public DnsServer(
       Vertx vertx,
-      Ledger ledger,
+      PublicCatalog catalog,
       DnsSettings settings,
       DoubleSupplier chance,
       DnsListener listener) {
-    this(vertx, ledger, settings, chance, listener, DnsLimits.IDLE_SECONDS);
+    this(vertx, catalog, settings, chance, listener, DnsLimits.IDLE_SECONDS);
   }
 
   /** As above, with connections that end after another time without a query. */
   DnsServer(
       Vertx vertx,
-      Ledger ledger,
+      PublicCatalog catalog,
       DnsSettings settings,
       DoubleSupplier chance,
       DnsListener listener,
@@ -57,7 +57,7 @@ public final class DnsServer implements AutoCloseable {
     this.vertx = vertx;
     this.idleSeconds = idleSeconds;
     this.settings = settings;
-    this.answering = new Answering(vertx, ledger, new Responder(settings, chance), listener);
+    this.handler = new QueryHandler(vertx, catalog, new Responder(settings, chance), listener);
     this.udp = udp();
     this.tcp = tcp();
   }
@@ -68,7 +68,7 @@ public final class DnsServer implements AutoCloseable {
    * @return the port; failed with {@link BindException}, for one, if it is taken
    */
   public Future<Integer> listen() {
-    answering.begin();
+    handler.begin();
     return listen(ATTEMPTS_MAX);
   }
 
@@ -102,7 +102,7 @@ public final class DnsServer implements AutoCloseable {
   }
 
   private void came(DatagramSocket socket, DatagramPacket packet) {
-    answering.answer(
+    handler.answer(
         packet.data().getBytes(),
         true,
         // What the kernel does not take is lost, as datagrams may be.
@@ -126,12 +126,12 @@ public final class DnsServer implements AutoCloseable {
       return;
     }
     socket.closeHandler(closed -> connections.leave(address));
-    TcpQueries.read(socket, answering);
+    TcpQueries.read(socket, handler);
   }
 
   @Override
   public void close() {
-    answering.close();
+    handler.close();
     udp.close();
     tcp.close();
   }

@@ -2,7 +2,7 @@ package dev.muster.protocol.dns;
 
 import dev.muster.discovery.Instance;
 import dev.muster.discovery.Port;
-import dev.muster.discovery.Selection;
+import dev.muster.service.discovery.InstanceView;
 import java.net.InetAddress;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -28,15 +28,16 @@ record Endpoint(
   /**
    * @param service the domain name of its service
    */
-  static Endpoint of(Selection.Picked picked, Name service) {
-    String address = picked.instance().address();
+  static Endpoint of(InstanceView view, Name service) {
+    Instance instance = view.instance();
+    String address = instance.address();
     InetAddress inet = DnsSettings.inet(address);
     return new Endpoint(
-        picked.id(),
-        picked.instance(),
-        picked.weight(),
+        view.id(),
+        instance,
+        instance.weight(),
         inet,
-        inet == null ? name(address, Name.root) : hostName(picked.id(), service));
+        inet == null ? name(address, Name.root) : hostName(view.id(), service));
   }
 
   /** Returns null for ids like {@code host:app:8080}: resolvers discard such SRV targets. */

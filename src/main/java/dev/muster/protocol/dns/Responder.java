@@ -1,7 +1,7 @@
 package dev.muster.protocol.dns;
 
 import dev.muster.core.Bytes;
-import dev.muster.core.State;
+import dev.muster.service.discovery.PublicCatalog.Snapshot;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -117,22 +117,23 @@ final class Responder {
   }
 
   /** Whether answering takes more than about two milliseconds. */
-  boolean isLong(Query query, State state) {
+  boolean isSlow(Query query, Snapshot snapshot) {
     Record question = query.question;
     return question != null
         && query.rcode == Rcode.NOERROR
-        && zone.isLong(state, question.getName());
+        && zone.isSlow(snapshot, question.getName());
   }
 
   /** The answer. */
-  Reply answer(Query query, State state) {
+  Reply answer(Query query, Snapshot snapshot) {
     Record question = query.question;
     if (question == null || query.rcode != Rcode.NOERROR) {
       return refuse(query, query.rcode);
     }
     Name name = question.getName();
-    Zone.Found found = zone.find(state, name, question.getType());
-    List<Record> authority = found.answers().isEmpty() ? List.of(zone.authority(state)) : List.of();
+    Zone.Found found = zone.find(snapshot, name, question.getType());
+    List<Record> authority =
+        found.answers().isEmpty() ? List.of(zone.authority(snapshot)) : List.of();
     return fit(query, found, authority);
   }
 

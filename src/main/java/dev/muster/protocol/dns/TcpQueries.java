@@ -13,18 +13,18 @@ final class TcpQueries {
   private static final int LENGTH_BYTES = 2;
 
   private final NetSocket socket;
-  private final Answering answering;
+  private final QueryHandler handler;
   private final RecordParser parser;
   private boolean atLength = true;
 
-  private TcpQueries(NetSocket socket, Answering answering) {
+  private TcpQueries(NetSocket socket, QueryHandler handler) {
     this.socket = socket;
-    this.answering = answering;
+    this.handler = handler;
     this.parser = RecordParser.newFixed(LENGTH_BYTES, socket);
   }
 
-  static void read(NetSocket socket, Answering answering) {
-    TcpQueries queries = new TcpQueries(socket, answering);
+  static void read(NetSocket socket, QueryHandler handler) {
+    TcpQueries queries = new TcpQueries(socket, handler);
     socket.exceptionHandler(broken -> socket.close());
     queries.parser.exceptionHandler(broken -> socket.close());
     queries.parser.handler(queries::came);
@@ -35,7 +35,7 @@ final class TcpQueries {
       atLength = true;
       parser.fixedSizeMode(LENGTH_BYTES);
       parser.pause();
-      if (!answering.answer(part.getBytes(), false, this::send)) {
+      if (!handler.answer(part.getBytes(), false, this::send)) {
         socket.close(); // it sends what is no query
       }
       return;

@@ -1,9 +1,7 @@
 package dev.muster.protocol.dns;
 
-import dev.muster.config.Namespaces;
-import dev.muster.core.Node;
-import dev.muster.core.State;
-import dev.muster.discovery.InstanceKey;
+import dev.muster.service.discovery.PublicCatalog.Snapshot;
+import dev.muster.service.discovery.ServiceView;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -29,8 +27,7 @@ import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Type;
 
 /**
- * What is in the domain. A pure function of a state, a question and chance, which orders the
- * answers by weight. Thread-safe.
+ * Builds the records of the domain from a catalog snapshot, in weighted random order. Thread-safe.
  */
 final class Zone {
   private static final int SRV_PRIORITY = 0;
@@ -42,7 +39,7 @@ final class Zone {
 
   private final DnsSettings settings;
   private final DoubleSupplier chance;
-  private final Endpoints endpoints = new Endpoints();
+  private final EndpointCache endpoints = new EndpointCache();
   private final Name nameServer;
   private final Name hostmaster;
   private final AddressNames addressNames;
@@ -88,10 +85,10 @@ final class Zone {
   }
 
   /** Whether finding the answer takes more than about two milliseconds. */
-  boolean isLong(State state, Name name) {
-    Place place = name.equals(settings.domain()) ? null : place(state, name);
-    Node service = place == null ? null : place.service;
-    return place != null && service != null && endpoints.isLong(place.name, service);
+  boolean isSlow(Snapshot snapshot, Name name) {
+    Resolved resolved = name.equals(settings.domain()) ? null : resolve(snapshot, name);
+    ServiceView service = resolved == null ? null : resolved.service;
+    return resolved != null && service != null && endpoints.isSlow(resolved.name, service);
   }
 
   /**
@@ -99,57 +96,57 @@ final class Zone {
    *
    * @param name within the domain
    */
-  Found find(State state, Name name, int type) {
+  Found find(Snapshot snapshot, Name name, int type) {
     if (name.equals(settings.domain())) {
-      return apex(state, name, type);
+      return apex(snapshot, name, type);
     }
-    Place place = place(state, name);
+    Resolved resolved = resolve(snapshot, name);
     if (name.equals(nameServer)) {
       return host(name, settings.ownAddress(), type);
     }
-    if (place == null) {
+    if (resolved == null) {
       InetAddress encoded = addressNames.decode(name);
       return encoded != null || name.equals(addressNames.parent())
           ? host(name, encoded, type)
           : Found.NO_NAME;
     }
-    Node service = place.service;
-    if (service == null || place.asked.bare()) {
-      return type == Type.ANY ? refusal(name) : Found.NOTHING;
+    ServiceView service = resolved.service;
+    if (service == null || resolved.asked.bare()) {
+      return type == Type.ANY ? minimalAny(name) : Found.NOTHING;
     }
-    return ofService(place, service, name, type);
+    return ofService(resolved, service, name, type);
   }
 
-  /** Tells resolvers for how long there is nothing (RFC 2308). */
-  SOARecord authority(State state, Name name) {
+  /** Returns the SOA record, which sets the negative-caching TTL (RFC 2308). */
+  SOARecord authority(Snapshot snapshot, Name name) {
     return new SOARecord(
         name,
         DClass.IN,
         settings.ttlSeconds(),
         nameServer,
         hostmaster,
-        state.revision() & SERIAL_MASK,
+        snapshot.revision() & SERIAL_MASK,
         REFRESH_SECONDS,
         RETRY_SECONDS,
         EXPIRE_SECONDS,
         settings.ttlSeconds());
   }
 
-  SOARecord authority(State state) {
-    return authority(state, settings.domain());
+  SOARecord authority(Snapshot snapshot) {
+    return authority(snapshot, settings.domain());
   }
 
   // ---- the domain itself
 
-  private Found apex(State state, Name name, int type) {
+  private Found apex(Snapshot snapshot, Name name, int type) {
     return switch (type) {
-      case Type.SOA -> Found.of(List.of(authority(state, name)));
+      case Type.SOA -> Found.of(List.of(authority(snapshot, name)));
       case Type.NS ->
           new Found(
               Rcode.NOERROR,
               List.of(new NSRecord(name, DClass.IN, settings.ttlSeconds(), nameServer)),
               addressOf(nameServer, settings.ownAddress()));
-      case Type.ANY -> refusal(name);
+      case Type.ANY -> minimalAny(name);
       default -> Found.NOTHING;
     };
   }
@@ -157,12 +154,12 @@ final class Zone {
   private Found host(Name name, @Nullable InetAddress inet, int type) {
     List<Record> address = addressOf(name, inet);
     return type == Type.ANY
-        ? refusal(name)
+        ? minimalAny(name)
         : Found.of(address.stream().filter(record -> record.getType() == type).toList());
   }
 
-  /** To those who ask for everything: that they do not get it (RFC 8482). */
-  private Found refusal(Name name) {
+  /** Returns the minimal response to an ANY query (RFC 8482). */
+  private Found minimalAny(Name name) {
     return Found.of(
         List.of(new HINFORecord(name, DClass.IN, settings.ttlSeconds(), "RFC8482", "")));
   }
@@ -170,74 +167,68 @@ final class Zone {
   // ---- services
 
   /**
-   * Where a name leads.
+   * A name that exists in the catalog.
    *
    * @param service absent for a name that has nothing but names below it
    * @param name of the service, as it is spelled
    */
-  private record Place(AskedName asked, @Nullable Node service, Name name) {}
+  private record Resolved(AskedName asked, @Nullable ServiceView service, Name name) {}
 
-  /** Nothing if the name does not exist. */
-  private @Nullable Place place(State state, Name name) {
+  /** Returns null if the name does not exist. */
+  private @Nullable Resolved resolve(Snapshot snapshot, Name name) {
     AskedName asked = AskedName.of(name, settings.domain());
-    Node namespaces = state.tree().find(Namespaces.ALL);
-    Names namespace =
-        namespaces == null ? Names.NONE : Names.find(namespaces.children(), asked.namespace());
-    if (namespace.name() == null) {
-      return null;
-    }
-    Node services = state.tree().find(Namespaces.services(namespace.name()));
-    if (services == null) {
+    String namespace = NameMatch.find(snapshot.namespaces(), asked.namespace()).name();
+    if (namespace == null) {
       return null;
     }
     if (asked.service().isEmpty()) {
-      return new Place(asked, null, name);
+      return new Resolved(asked, null, name);
     }
-    Names service = Names.find(services.children(), asked.service());
-    Node node = service.node();
-    if (node == null || service.name() == null) {
-      return service.below() && asked.demands().isEmpty() && asked.port() == null
-          ? new Place(asked, null, name)
+    NameMatch service = NameMatch.find(snapshot.services(namespace), asked.service());
+    if (service.name() == null) {
+      return service.emptyNonTerminal() && asked.demands().isEmpty() && asked.port() == null
+          ? new Resolved(asked, null, name)
           : null;
     }
     Name full =
-        Endpoint.name(
-            service.name() + "." + namespace.name().replace(".", "\\."), settings.domain());
-    return full == null ? null : new Place(asked, node, full);
+        Endpoint.name(service.name() + "." + namespace.replace(".", "\\."), settings.domain());
+    return full == null
+        ? null
+        : new Resolved(asked, snapshot.service(namespace, service.name()), full);
   }
 
-  private Found ofService(Place place, Node service, Name name, int type) {
-    List<Endpoint> fitting =
-        endpoints.of(place.name, service).stream()
-            .filter(endpoint -> place.asked.demands().stream().allMatch(endpoint::fits))
-            .filter(endpoint -> endpoint.port(place.asked.port()) != null)
+  private Found ofService(Resolved resolved, ServiceView service, Name name, int type) {
+    List<Endpoint> matching =
+        endpoints.of(resolved.name, service).stream()
+            .filter(endpoint -> resolved.asked.demands().stream().allMatch(endpoint::fits))
+            .filter(endpoint -> endpoint.port(resolved.asked.port()) != null)
             .toList();
-    if (fitting.isEmpty() && !exists(place.asked, service)) {
+    if (matching.isEmpty() && !exists(resolved.asked, service)) {
       return Found.NO_NAME;
     }
     if (type == Type.ANY) {
-      return refusal(name);
+      return minimalAny(name);
     }
-    if (fitting.size() == 1 && isOne(place.asked)) {
-      Name host = fitting.get(0).address() == null ? fitting.get(0).target() : null;
+    if (matching.size() == 1 && isOne(resolved.asked)) {
+      Name host = matching.get(0).address() == null ? matching.get(0).target() : null;
       if (host != null) {
         return Found.of(List.of(new CNAMERecord(name, DClass.IN, settings.ttlSeconds(), host)));
       }
     }
     return switch (type) {
-      case Type.A, Type.AAAA -> addresses(place.asked, fitting, name, type);
-      case Type.SRV -> targets(place.asked, fitting, name);
-      case Type.TXT -> texts(fitting, name);
+      case Type.A, Type.AAAA -> addresses(resolved.asked, matching, name, type);
+      case Type.SRV -> targets(resolved.asked, matching, name);
+      case Type.TXT -> texts(matching, name);
       default -> Found.NOTHING;
     };
   }
 
-  /** All tags, zones and ports exist, at times with nobody; instances have to. */
-  private static boolean exists(AskedName asked, Node service) {
+  /** Every tag, zone and port exists in DNS, but an instance id must be registered. */
+  private static boolean exists(AskedName asked, ServiceView service) {
     for (AskedName.Demand demand : asked.demands()) {
       if (demand.kind() == AskedName.Kind.ID) {
-        Names found = Names.find(InstanceKey.instances(service), demand.value());
-        return found.node() != null || found.below();
+        NameMatch found = NameMatch.find(service.ids(), demand.value());
+        return found.name() != null || found.emptyNonTerminal();
       }
     }
     return true;
@@ -251,9 +242,9 @@ final class Zone {
   }
 
   /** Each address once, however many instances are there, and as heavy as they are together. */
-  private Found addresses(AskedName asked, List<Endpoint> fitting, Name name, int type) {
+  private Found addresses(AskedName asked, List<Endpoint> matching, Name name, int type) {
     Map<InetAddress, Integer> weights = new LinkedHashMap<>();
-    for (Endpoint endpoint : fitting) {
+    for (Endpoint endpoint : matching) {
       InetAddress address = endpoint.address();
       if (address != null && asked.port() == null && typeOf(address) == type) {
         weights.merge(address, endpoint.weight(), Integer::sum);
@@ -268,10 +259,10 @@ final class Zone {
 
   private record Target(Name name, int port) {}
 
-  private Found targets(AskedName asked, List<Endpoint> fitting, Name name) {
+  private Found targets(AskedName asked, List<Endpoint> matching, Name name) {
     Map<Target, Integer> weights = new LinkedHashMap<>();
     Map<Name, InetAddress> addresses = new LinkedHashMap<>();
-    for (Endpoint endpoint : fitting) {
+    for (Endpoint endpoint : matching) {
       Integer port = endpoint.port(asked.port());
       InetAddress address = endpoint.address();
       Name target = endpoint.target();
@@ -303,9 +294,9 @@ final class Zone {
     return new Found(Rcode.NOERROR, records, List.copyOf(additional));
   }
 
-  private Found texts(List<Endpoint> fitting, Name name) {
+  private Found texts(List<Endpoint> matching, Name name) {
     Map<Endpoint, Integer> weights = new LinkedHashMap<>();
-    fitting.forEach(endpoint -> weights.put(endpoint, endpoint.weight()));
+    matching.forEach(endpoint -> weights.put(endpoint, endpoint.weight()));
     List<Record> records = new ArrayList<>();
     for (Endpoint endpoint : Draw.of(weights, DnsLimits.ANSWERS_MAX, chance)) {
       records.add(new TXTRecord(name, DClass.IN, settings.ttlSeconds(), TxtStrings.of(endpoint)));

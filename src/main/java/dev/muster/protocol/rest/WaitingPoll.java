@@ -3,7 +3,6 @@ package dev.muster.protocol.rest;
 import dev.muster.ledger.Ledger;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.rest.discovery.LeaseStream;
 import dev.muster.service.ServiceException;
 import dev.muster.service.watch.WaitingCalls;
 import dev.muster.watch.Changes;
@@ -117,7 +116,7 @@ public abstract class WaitingPoll {
     if (lookout < 0) {
       lookout =
           vertx.setPeriodic(
-              LeaseStream.LOOK_MILLIS,
+              500,
               fired -> {
                 if (!ledger.local().sessions().containsKey(session)) {
                   timeOut();

@@ -26,7 +26,7 @@ class DigTest {
   private final DnsServer server =
       new DnsServer(
           vertx,
-          world.ledger,
+          world.catalog,
           DnsSettings.of("127.0.0.1", 0, "muster.", 1, 1_232),
           new Random(1)::nextDouble,
           new DnsListener() {

@@ -20,6 +20,7 @@ import dev.muster.discovery.Verdicts;
 import dev.muster.discovery.check.AddressPolicy;
 import dev.muster.duty.MemoryHeartbeats;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.service.discovery.PublicCatalog;
 import dev.muster.session.Sessions;
 import java.util.Arrays;
 import java.util.List;
@@ -36,6 +37,7 @@ final class DnsWorld implements AutoCloseable {
   static final String NAMESPACE = "shop";
 
   final LocalLedger ledger = new LocalLedger();
+  final PublicCatalog catalog = new PublicCatalog(ledger);
   private final MemoryHeartbeats heartbeats = new MemoryHeartbeats();
   private final Discovery discovery =
       new Discovery(

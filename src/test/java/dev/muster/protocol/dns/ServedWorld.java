@@ -61,7 +61,7 @@ abstract class ServedWorld {
   DnsServer server(int wantedPort, int idleSeconds) {
     return new DnsServer(
         vertx,
-        world.ledger,
+        world.catalog,
         DnsSettings.of("127.0.0.1", wantedPort, "muster.", OTHER_TTL, UDP_MAX),
         new Random(1)::nextDouble,
         listener,

@@ -54,7 +54,7 @@ class ZoneTest {
   }
 
   private Zone.Found find(String name, int type) {
-    return zone.find(world.state(), name(name), type);
+    return zone.find(world.catalog.snapshot(), name(name), type);
   }
 
   /** What records hold, sorted: their order is left to chance. */
@@ -345,7 +345,8 @@ class ZoneTest {
     String soa = find("muster.", Type.SOA).answers().get(0).rdataToString();
     assertTrue(soa.startsWith("ns.muster. hostmaster.muster. " + world.state().revision()), soa);
     Zone anywhere = new Zone(DnsSettings.of("0.0.0.0", 0, "muster.", 1, 1232), random::nextDouble);
-    assertEquals(List.of(), anywhere.find(world.state(), name("ns.muster."), Type.A).answers());
+    assertEquals(
+        List.of(), anywhere.find(world.catalog.snapshot(), name("ns.muster."), Type.A).answers());
   }
 
   @Test
@@ -361,14 +362,15 @@ class ZoneTest {
   @Test
   void knowsWhatTakesLong() {
     world.put("cart", "a", at("10.0.0.1", 80));
-    assertFalse(zone.isLong(world.state(), name("cart.shop.muster.")));
+    assertFalse(zone.isSlow(world.catalog.snapshot(), name("cart.shop.muster.")));
     String padding = "x".repeat(1_000);
     for (int i = 0; i < 100; i++) {
       world.put("cart", "c-" + i, telling(at("10.0.1." + i, 80), "1", Map.of("k", padding)));
     }
-    assertTrue(zone.isLong(world.state(), name("v.tag.cart.shop.muster.")));
+    assertTrue(zone.isSlow(world.catalog.snapshot(), name("v.tag.cart.shop.muster.")));
     find("cart.shop.muster.", Type.A);
-    assertFalse(zone.isLong(world.state(), name("v.tag.cart.shop.muster.")), "it is kept ready");
+    assertFalse(
+        zone.isSlow(world.catalog.snapshot(), name("v.tag.cart.shop.muster.")), "it is kept ready");
   }
 
   @ParameterizedTest

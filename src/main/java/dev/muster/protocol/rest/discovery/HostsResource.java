@@ -1,154 +1,60 @@
 package dev.muster.protocol.rest.discovery;
 
-import dev.muster.core.Node;
-import dev.muster.discovery.Hosts;
-import dev.muster.protocol.http.Bodies;
-import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.Query;
-import dev.muster.protocol.http.RequestPath;
-import dev.muster.protocol.rest.LongPolls;
-import dev.muster.protocol.rest.Look;
+import static dev.muster.protocol.rest.binding.CurrentRequest.call;
+
+import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.protocol.rest.binding.PageParams;
-import dev.muster.service.Cursor;
-import dev.muster.watch.Scope;
+import dev.muster.protocol.rest.binding.Performs;
+import dev.muster.protocol.rest.binding.PollParams;
+import dev.muster.service.Action;
+import dev.muster.service.Versioned;
+import dev.muster.service.discovery.HostService;
+import dev.muster.service.discovery.HostService.HostPage;
+import dev.muster.service.discovery.HostService.MaintenanceChanged;
 import io.smallrye.mutiny.Uni;
-import io.vertx.ext.web.RoutingContext;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MediaType;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.enums.ParameterIn;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
-import org.jspecify.annotations.Nullable;
+import org.jboss.resteasy.reactive.RestPath;
 
-/** Hosts that are maintained: no instance at their address gets new traffic. */
 @Path("/api/v1/hosts")
 @Tag(name = "Services")
-@Produces(MediaType.APPLICATION_JSON)
 public class HostsResource {
-  private static final int ADDRESS = 3;
-  private static final Look.At ALL = new Look.At(Scope.SUBTREE, Hosts.ALL);
+  private final HostService hosts;
 
-  private final Hosts hosts;
-  private final LongPolls polls;
-
-  HostsResource(Hosts hosts, LongPolls polls) {
+  HostsResource(HostService hosts) {
     this.hosts = hosts;
-    this.polls = polls;
   }
 
-  /** Why a host is maintained. */
-  public record Maintenance(@Nullable String reason) {}
-
-  /** A host that is maintained. */
-  public record Host(String address, String reason, String since) {
-    static Host of(String address, Node node) {
-      return new Host(
-          address,
-          node.data().utf8(),
-          Instant.ofEpochMilli(node.stat().createdMillis()).toString());
-    }
-  }
-
-  /** A page of them. */
-  public record HostPage(List<Host> hosts, @Nullable String next) {}
+  public record Maintenance(
+      @Schema(minLength = 1, maxLength = DiscoveryLimits.MAINTENANCE_BYTES_MAX) String reason) {}
 
   @GET
-  @Operation(operationId = "listHosts", summary = "Lists hosts in maintenance; long poll")
-  @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
-  @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
-  @APIResponse(
-      responseCode = "200",
-      description = "A page of hosts, sorted by address",
-      content = @Content(schema = @Schema(implementation = HostPage.class)))
-  public Uni<HttpResult> list(@Context RoutingContext context) {
-    Query query = Query.of(context, Set.of(Query.CONSISTENCY, Query.LIMIT, Query.CURSOR));
-    int limit = query.limit();
-    Cursor cursor = PageParams.cursor(context, query, "");
-    return polls.answer(
-        context,
-        query,
-        ALL,
-        state -> {
-          Node all = state.tree().find(Hosts.ALL);
-          return new Look.Seen(
-              state.tree().subtreeRevision(Hosts.ALL),
-              () -> HttpResult.of(200, state).withJson(page(all, cursor, limit)));
-        });
-  }
-
-  private static HostPage page(@Nullable Node all, Cursor cursor, int limit) {
-    List<Host> page = new ArrayList<>();
-    if (all != null) {
-      for (Map.Entry<String, Node> host :
-          all.children().tailMap(cursor.after(), false).entrySet()) {
-        if (page.size() == limit) {
-          return new HostPage(page, cursor.next(page.get(limit - 1).address()));
-        }
-        page.add(Host.of(host.getKey(), host.getValue()));
-      }
-    }
-    return new HostPage(page, null);
+  @Operation(operationId = "listHosts", summary = "List hosts in maintenance")
+  public Uni<Versioned<HostPage>> list(@BeanParam PageParams page, @BeanParam PollParams poll) {
+    return hosts.list(call(), page.cursor(), poll.options());
   }
 
   @PUT
   @Path("/{address}/maintenance")
   @Operation(
       operationId = "beginMaintenance",
-      summary = "Starts maintenance: current and future instances on the host get no traffic")
-  @RequestBody(
-      required = true,
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON,
-              schema = @Schema(implementation = Maintenance.class)))
-  @APIResponse(
-      responseCode = "200",
-      description = "All instances on the host are out of traffic",
-      content = @Content(schema = @Schema(implementation = Hosts.Told.class)))
-  public Uni<HttpResult> begin(@Context RoutingContext context) {
-    Query.of(context, Set.of());
-    String address = RequestPath.of(context).segment(ADDRESS);
-    return Bodies.json(context, Maintenance.class)
-        .flatMap(
-            body -> {
-              String reason = body.reason();
-              if (reason == null) {
-                throw InstanceBody.missing("reason", "a note such as 'new disk, until 14:00'");
-              }
-              return Uni.createFrom().completionStage(() -> hosts.begin(address, reason));
-            })
-        .map(HostsResource::told);
+      summary = "Take a host's current and future instances out of traffic")
+  @Performs(Action.MAINTENANCE_PUT)
+  public Uni<Versioned<MaintenanceChanged>> begin(@RestPath String address, Maintenance body) {
+    return hosts.beginMaintenance(call(), address, body.reason());
   }
 
   @DELETE
   @Path("/{address}/maintenance")
-  @Operation(operationId = "endMaintenance", summary = "Ends maintenance of a host")
-  @APIResponse(
-      responseCode = "200",
-      description = "The instances on the host receive traffic again",
-      content = @Content(schema = @Schema(implementation = Hosts.Told.class)))
-  public Uni<HttpResult> end(@Context RoutingContext context) {
-    Query.of(context, Set.of());
-    String address = RequestPath.of(context).segment(ADDRESS);
-    return Uni.createFrom().completionStage(() -> hosts.end(address)).map(HostsResource::told);
-  }
-
-  private static HttpResult told(Hosts.Told told) {
-    return HttpResult.of(200).withRevision(told.revision()).withJson(told);
+  @Operation(operationId = "endMaintenance", summary = "End the maintenance of a host")
+  @Performs(Action.MAINTENANCE_DELETE)
+  public Uni<Versioned<MaintenanceChanged>> end(@RestPath String address) {
+    return hosts.endMaintenance(call(), address);
   }
 }

@@ -1,5 +1,7 @@
 package dev.muster.protocol.rest.discovery;
 
+import static dev.muster.service.ServiceException.invalidField;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.core.Limits;
 import dev.muster.discovery.DiscoveryLimits;
@@ -7,88 +9,118 @@ import dev.muster.discovery.Instance;
 import dev.muster.discovery.Port;
 import dev.muster.discovery.Presence;
 import dev.muster.discovery.Registration;
-import dev.muster.discovery.check.CheckHeaders;
 import dev.muster.discovery.check.CheckJson;
+import dev.muster.discovery.check.CheckLimits;
 import dev.muster.protocol.rest.session.SessionSecrets;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.Seconds;
 import dev.muster.service.ServiceException;
 import io.vertx.ext.web.RoutingContext;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client sends to register. Members are boxed, so that one that is missing is told from one
- * that is zero.
+ * A registration request.
  *
- * @param port absent where the first of {@code ports} is the one
- * @param graceSeconds after the ttl until it is removed; absent for as long as the ttl
- * @param ephemeral absent or true: as long as its lease or session; false: until deregistered
- * @param session to bind to; absent for a lease of its own
+ * @param port defaults to the first of {@code ports}
+ * @param graceSeconds the time from lease expiry to removal; defaults to the TTL
+ * @param session the session to bind to, instead of a lease of its own
  */
 public record InstanceBody(
-    @Nullable String address,
-    @Nullable Integer port,
-    @Nullable List<PortBody> ports,
-    @Nullable Double weight,
-    @Nullable String zone,
-    @Nullable String region,
-    @Nullable String version,
-    @Nullable List<String> tags,
-    @Nullable Map<String, String> metadata,
-    @Nullable JsonNode checks,
-    @Nullable Long ttlSeconds,
-    @Nullable Long graceSeconds,
+    @Schema(minLength = 1, maxLength = DiscoveryLimits.ADDRESS_LENGTH_MAX) String address,
+    @Min(1) @Max(DiscoveryLimits.PORT_MAX) @Nullable Integer port,
+    @Schema(maxItems = DiscoveryLimits.PORTS_MAX) @Nullable List<PortBody> ports,
+    @Schema(implementation = int.class, minimum = "0", maximum = "" + DiscoveryLimits.WEIGHT_MAX)
+        @Nullable Double weight,
+    @Schema(maxLength = DiscoveryLimits.PLACE_LENGTH_MAX) @Nullable String zone,
+    @Schema(maxLength = DiscoveryLimits.PLACE_LENGTH_MAX) @Nullable String region,
+    @Schema(maxLength = DiscoveryLimits.VERSION_BYTES_MAX) @Nullable String version,
+    @Schema(
+            implementation = InstanceSchemas.InstanceTag[].class,
+            maxItems = DiscoveryLimits.TAGS_MAX)
+        @Nullable List<String> tags,
+    @Schema(maxProperties = DiscoveryLimits.METADATA_MAX) @Nullable Map<String, String> metadata,
+    @Schema(implementation = InstanceSchemas.Check[].class, maxItems = CheckLimits.CHECKS_MAX)
+        @Nullable JsonNode checks,
+    @Min(DiscoveryLimits.TTL_MILLIS_MIN / 1_000) @Max(DiscoveryLimits.TTL_MILLIS_MAX / 1_000)
+        @Nullable Long ttlSeconds,
+    @Min(0) @Max(DiscoveryLimits.GRACE_MILLIS_MAX / 1_000) @Nullable Long graceSeconds,
     @Nullable Boolean ephemeral,
     @Nullable String session) {
-  private static final String PORT_RULE = "a number from 1 to 65535";
 
-  /** A port with a name. */
-  public record PortBody(@Nullable String name, @Nullable Integer port, @Nullable String protocol) {
+  @Schema(requiredProperties = {"name", "port"})
+  public record PortBody(
+      @Schema(pattern = Port.NAME_PATTERN) @Nullable String name,
+      @Min(1) @Max(DiscoveryLimits.PORT_MAX) @Nullable Integer port,
+      @Schema(pattern = Port.PROTOCOL_PATTERN) @Nullable String protocol) {
     private Port toPort() {
-      if (name == null) {
-        throw missing("ports.name", "a port name such as grpc");
-      }
-      if (port == null) {
-        throw missing("ports.port", PORT_RULE);
-      }
-      return new Port(name, port, protocol);
+      return new Port(required("ports.name", name), required("ports.port", port), protocol);
     }
   }
 
-  /** The registration that this asks for. */
   Registration toRegistration(RoutingContext context) {
-    if (address == null) {
-      throw missing("address", "an IP address or a host name");
-    }
-    List<Port> named = ports(ports == null ? List.of() : ports);
-    return new Registration(
+    List<Port> named = withoutNulls("ports", ports).stream().map(PortBody::toPort).toList();
+    List<String> sentTags = withoutNulls("tags", tags);
+    // Duplicates count towards the limit.
+    Limits.between("instance.tags", sentTags.size(), 0, DiscoveryLimits.TAGS_MAX, "");
+    var instance =
         new Instance(
             address,
-            firstPort(named),
+            port == null && !named.isEmpty() ? named.get(0).number() : required("port", port),
             named,
             weight == null ? DiscoveryLimits.WEIGHT_DEFAULT : wholeWeight("weight", weight),
             zone,
             region,
             version,
-            tags == null ? Collections.emptySortedSet() : tags(tags),
-            metadata == null ? Collections.emptySortedMap() : metadata(metadata)),
-        CheckHeaders.requireUnmasked(CheckJson.read(checks)),
-        presence(context));
+            new TreeSet<>(sentTags),
+            sortedMetadata(metadata));
+    return new Registration(instance, CheckJson.read(checks), presence(context));
+  }
+
+  private Presence presence(RoutingContext context) {
+    boolean persistent = Boolean.FALSE.equals(ephemeral);
+    if (session == null && !persistent) {
+      return new Presence.Lease(
+          ttlSeconds == null
+              ? DiscoveryLimits.TTL_MILLIS_DEFAULT
+              : Seconds.toMillis(
+                  "instance.ttl",
+                  ttlSeconds,
+                  DiscoveryLimits.TTL_MILLIS_MIN,
+                  DiscoveryLimits.TTL_MILLIS_MAX),
+          graceSeconds == null
+              ? null
+              : Seconds.toMillis(
+                  "instance.grace", graceSeconds, 0, DiscoveryLimits.GRACE_MILLIS_MAX));
+    }
+    if (session != null && persistent) {
+      throw invalidField("ephemeral", "cannot be false for an instance that is bound to a session");
+    }
+    if (ttlSeconds != null || graceSeconds != null) {
+      throw invalidField(
+          ttlSeconds != null ? "ttlSeconds" : "graceSeconds",
+          persistent
+              ? "cannot be set on a persistent instance"
+              : "cannot be combined with a session, which has its own TTL");
+    }
+    return persistent
+        ? new Presence.Persistent()
+        : new Presence.Bound(SessionSecrets.id(session), SessionSecrets.of(context));
   }
 
   /** Accepts {@code 1.0}, as Nacos clients write it. Rounding a fraction would shift traffic. */
   static int wholeWeight(String field, double weight) {
     int whole = (int) weight;
     if (whole != weight) {
-      throw invalid(
+      throw invalidField(
           field,
           "must be a whole number from 0 to "
               + DiscoveryLimits.WEIGHT_MAX
@@ -97,92 +129,28 @@ public record InstanceBody(
     return whole;
   }
 
-  private int firstPort(List<Port> named) {
-    if (port != null) {
-      return port;
-    }
-    if (named.isEmpty()) {
-      throw missing("port", PORT_RULE);
-    }
-    return named.get(0).number();
-  }
-
-  private static List<Port> ports(List<@Nullable PortBody> ports) {
-    Limits.between("instance.ports", ports.size(), 0, DiscoveryLimits.PORTS_MAX, "");
-    List<Port> named = new ArrayList<>();
-    for (PortBody body : ports) {
-      if (body == null) {
-        throw invalid("ports", "a port must be an object, not null");
-      }
-      named.add(body.toPort());
-    }
-    return named;
-  }
-
-  private Presence presence(RoutingContext context) {
-    boolean persistent = Boolean.FALSE.equals(ephemeral);
-    if (session != null) {
-      if (persistent) {
-        throw invalid("ephemeral", "an instance that is bound to a session is always ephemeral");
-      }
-      if (ttlSeconds != null || graceSeconds != null) {
-        throw invalid(
-            ttlSeconds != null ? "ttlSeconds" : "graceSeconds",
-            "cannot be combined with a session, which has its own TTL");
-      }
-      return new Presence.Bound(SessionSecrets.id(session), SessionSecrets.of(context));
-    }
-    if (persistent) {
-      if (ttlSeconds != null || graceSeconds != null) {
-        throw invalid(
-            ttlSeconds != null ? "ttlSeconds" : "graceSeconds",
-            "cannot be set on a persistent instance");
-      }
-      return new Presence.Persistent();
-    }
-    long ttlMillis =
-        ttlSeconds == null
-            ? DiscoveryLimits.TTL_MILLIS_DEFAULT
-            : Seconds.toMillis(
-                "instance.ttl",
-                ttlSeconds,
-                DiscoveryLimits.TTL_MILLIS_MIN,
-                DiscoveryLimits.TTL_MILLIS_MAX);
-    return new Presence.Lease(
-        ttlMillis,
-        graceSeconds == null
-            ? null
-            : Seconds.toMillis(
-                "instance.grace", graceSeconds, 0, DiscoveryLimits.GRACE_MILLIS_MAX));
-  }
-
-  private static TreeSet<String> tags(List<String> tags) {
-    // Counted before duplicates are dropped: the limit is on what is sent.
-    Limits.between("instance.tags", tags.size(), 0, DiscoveryLimits.TAGS_MAX, "");
-    Set<@Nullable String> distinct = new HashSet<>(tags);
-    if (distinct.contains(null)) {
-      throw invalid("tags", "a tag must be a string, not null");
-    }
-    return new TreeSet<>(tags);
-  }
-
-  static TreeMap<String, String> metadata(Map<String, String> metadata) {
-    for (Map.Entry<String, @Nullable String> entry : metadata.entrySet()) {
+  static SortedMap<String, String> sortedMetadata(@Nullable Map<String, String> metadata) {
+    SortedMap<String, String> sorted = metadata == null ? new TreeMap<>() : new TreeMap<>(metadata);
+    for (var entry : sorted.entrySet()) {
       if (entry.getValue() == null) {
-        throw invalid("metadata." + entry.getKey(), "must be a string, not null");
+        throw invalidField("metadata." + entry.getKey(), "must be a string, not null");
       }
     }
-    return new TreeMap<>(metadata);
+    return sorted;
   }
 
-  public static ServiceException missing(String field, String what) {
-    return new ServiceException(
-            ErrorCode.MISSING_FIELD, "the field '" + field + "' is missing: " + what)
-        .with("field", field);
+  static <T> List<T> withoutNulls(String field, @Nullable List<T> list) {
+    if (list != null && list.stream().anyMatch(Objects::isNull)) {
+      throw invalidField(field, "must not contain null");
+    }
+    return list == null ? List.of() : list;
   }
 
-  static ServiceException invalid(String field, String message) {
-    return new ServiceException(ErrorCode.INVALID_FIELD, field + ": " + message)
-        .with("field", field);
+  static <T> T required(String field, @Nullable T value) {
+    if (value == null) {
+      throw new ServiceException(ErrorCode.MISSING_FIELD, "The field '" + field + "' is required.")
+          .with("field", field);
+    }
+    return value;
   }
 }

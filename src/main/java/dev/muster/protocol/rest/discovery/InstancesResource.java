@@ -1,176 +1,289 @@
 package dev.muster.protocol.rest.discovery;
 
-import dev.muster.core.Event;
-import dev.muster.core.Node;
+import static dev.muster.protocol.rest.binding.CurrentRequest.call;
+import static dev.muster.protocol.rest.binding.CurrentRequest.context;
+import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
+import static dev.muster.service.ServiceException.invalidParameter;
+
+import dev.muster.config.Precondition;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.LeaseReports;
 import dev.muster.discovery.Selection;
-import dev.muster.discovery.ServiceSettings;
-import dev.muster.ledger.Ledger;
-import dev.muster.protocol.http.EntityTag;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.Query;
-import dev.muster.protocol.http.RequestPath;
 import dev.muster.protocol.http.ResponseCache;
-import dev.muster.protocol.rest.EventStreams;
-import dev.muster.protocol.rest.LongPolls;
-import dev.muster.protocol.rest.Look;
+import dev.muster.protocol.rest.binding.Accepts;
+import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.PageParams;
+import dev.muster.protocol.rest.binding.Performs;
+import dev.muster.protocol.rest.binding.PollParams;
+import dev.muster.protocol.rest.binding.ReadParams;
+import dev.muster.protocol.rest.binding.StreamParams;
+import dev.muster.protocol.rest.openapi.Events;
+import dev.muster.protocol.rest.openapi.Statuses;
+import dev.muster.protocol.rest.session.KeepAliveParams;
+import dev.muster.service.Action;
 import dev.muster.service.Cursor;
+import dev.muster.service.ErrorCode;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.ServiceException;
-import dev.muster.service.Workers;
-import dev.muster.service.watch.StreamEvent;
-import dev.muster.watch.Scope;
+import dev.muster.service.Versioned;
+import dev.muster.service.discovery.CatalogService;
+import dev.muster.service.discovery.CatalogService.RegisteredInstance;
+import dev.muster.service.discovery.DrainService;
+import dev.muster.service.discovery.DrainService.DrainStatus;
+import dev.muster.service.discovery.RegistrationService;
+import dev.muster.service.discovery.RegistrationService.InstanceRegistered;
+import dev.muster.service.discovery.RegistrationService.InstanceRemoved;
+import dev.muster.service.discovery.RegistrationService.LeaseRenewed;
+import dev.muster.service.discovery.ServiceView;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
 import io.smallrye.mutiny.Uni;
-import io.vertx.ext.web.RoutingContext;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MediaType;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.Supplier;
+import java.time.Duration;
+import java.util.function.Function;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.enums.ParameterIn;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jboss.resteasy.reactive.RestPath;
+import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The instances of a service. A service without any is an empty list, not an error: a consumer may
- * start before its provider, and wait.
- */
 @Path("/api/v1/namespaces/{namespace}/services/{service}/instances")
 @Tag(name = "Services")
-@Produces(MediaType.APPLICATION_JSON)
 public class InstancesResource {
-  private static final int NAMESPACE = 3;
-  private static final int SERVICE = 5;
-  public static final String FORM = "form";
-  public static final String COMPACT = "compact";
-  private static final Set<String> PARAMETERS =
-      Query.names(
-          SelectionQuery.FILTERS,
-          SelectionQuery.PREFERENCES,
-          Set.of(Query.CONSISTENCY, Query.LIMIT, Query.CURSOR, FORM));
-  private static final Set<String> STREAM_PARAMETERS =
-      Query.names(SelectionQuery.FILTERS, Set.of(Query.CONSISTENCY, Query.FROM));
+  private final CatalogService catalog;
+  private final RegistrationService registrations;
+  private final DrainService drains;
+  private final ResponseCache cache;
 
-  private final LongPolls polls;
-  private final ResponseCache encoded;
-  private final EventStreams streams;
-  private final Ledger ledger;
+  InstancesResource(
+      CatalogService catalog,
+      RegistrationService registrations,
+      DrainService drains,
+      ResponseCache cache) {
+    this.catalog = catalog;
+    this.registrations = registrations;
+    this.drains = drains;
+    this.cache = cache;
+  }
 
-  InstancesResource(LongPolls polls, ResponseCache encoded, EventStreams streams, Ledger ledger) {
-    this.polls = polls;
-    this.encoded = encoded;
-    this.streams = streams;
-    this.ledger = ledger;
+  public record InstancePath(
+      @RestPath String namespace, @RestPath String service, @RestPath String id) {
+    InstanceKey key() {
+      return new InstanceKey(namespace, service, id);
+    }
+  }
+
+  public record ListFormat(
+      @Parameter(
+              description =
+                  "`compact` returns each instance as an array of id, address, port, weight and"
+                      + " zone. It omits instances taken out of traffic and is not paginated")
+          @RestQuery
+          @Schema(enumeration = "compact")
+          @Nullable String form,
+      @Parameter(description = "The maximum number of results")
+          @RestQuery
+          @Min(1)
+          @Max(RequestLimits.PAGE_ITEMS_MAX)
+          @Nullable Integer limit,
+      @Parameter(description = "The `next` value of the previous page") @RestQuery
+          @Nullable String cursor) {
+    /** Defaults to the largest page, for consumers that do not paginate. */
+    Cursor page() {
+      if (form != null && (limit != null || cursor != null)) {
+        throw invalidParameter("form", "cannot be combined with 'limit' or 'cursor'; use 'subset'");
+      }
+      return new PageParams(limit == null ? RequestLimits.PAGE_ITEMS_MAX : limit, cursor).cursor();
+    }
+  }
+
+  @Schema(requiredProperties = "status")
+  public record Heartbeat(
+      @Schema(enumeration = {"pass", "warn", "fail"}) @Nullable String status,
+      @Nullable String output) {}
+
+  @GET
+  @Operation(operationId = "listInstances", summary = "List or watch a service's instances")
+  @Accepts(ApiHeader.CLIENT_NAME)
+  @Produces(HttpResult.JSON)
+  @APIResponseSchema(InstanceSchemas.InstanceList.class)
+  @Events(
+      "`created`, `changed` (a `ServiceInstance`), `deleted` (`id`, `revision`), `service`"
+          + " (`revision`): the service settings changed")
+  public Uni<HttpResult> list(
+      @BeanParam ServicesResource.ServicePath path,
+      @BeanParam InstanceFilter filter,
+      @BeanParam InstanceFilter.Preferences preferences,
+      @BeanParam ListFormat format,
+      @BeanParam PollParams poll,
+      @BeanParam StreamParams stream) {
+    if (stream.isRequested("health", "tag", "where", "port")) {
+      return catalog
+          .watchInstances(
+              call(),
+              path.key(),
+              filter.selection(),
+              new ReadParams(poll.consistency()).options(),
+              stream.after(),
+              poll.view(),
+              InstanceJson::event)
+          .map(HttpResult::events);
+    }
+    boolean compact = format.form() != null;
+    boolean firstPage = format.cursor() == null;
+    Cursor page = format.page();
+    // The compact form cannot mark drained instances, so it must omit them.
+    Selection selection = filter.selection(preferences, compact ? Health.CRITICAL : null);
+    var json =
+        new SharedJson<ServiceView>(
+            cache,
+            page,
+            service ->
+                compact
+                    ? InstanceJson.compact(service, selection)
+                    : InstanceJson.page(service, selection, page));
+    Function<ServiceView, Observation<byte[]>> render =
+        service -> {
+          Observation<byte[]> list = json.apply(service);
+          // The ETag covers all pages, so one unchanged page is no reason to keep waiting.
+          boolean complete = compact || (firstPage && service.size() <= page.limit());
+          return complete ? list.withFingerprint(list.value()) : list;
+        };
+    ReadOptions options = poll.options();
+    boolean subscribes =
+        call().caller().clientId() != null
+            || !options.known().isEmpty()
+            || context().request().headers().contains("Prefer");
+    return catalog
+        .instances(
+            call(), path.key(), options, subscribes && firstPage ? poll.view() : null, render)
+        .map(SharedJson::respond);
   }
 
   @GET
-  @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
-  @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
-  @Parameter(name = Query.FROM, in = ParameterIn.QUERY)
+  @Path("/{id}")
+  @Operation(operationId = "getInstance", summary = "Read an instance")
+  @Produces(HttpResult.JSON)
+  @APIResponseSchema(InstanceSchemas.InstanceDetail.class)
+  public Uni<HttpResult> get(@BeanParam InstancePath path, @BeanParam PollParams poll) {
+    return catalog
+        .instance(call(), path.key(), poll.options())
+        .map(result -> HttpResult.from(result, InstancesResource::detail));
+  }
+
+  @PUT
+  @Path("/{id}")
   @Operation(
-      operationId = "listInstances",
-      summary = "Lists a service's instances, filtered and ordered; long poll, or SSE")
-  public Uni<HttpResult> list(@Context RoutingContext context) {
-    RequestPath request = RequestPath.of(context);
-    String namespace = request.segment(NAMESPACE);
-    String service = request.segment(SERVICE);
-    dev.muster.core.Path namespacePath = InstanceKey.namespacePath(namespace);
-    dev.muster.core.Path path = InstanceKey.servicePath(namespace, service);
-    if (Headers.wantsEvents(context)) {
-      Query query = Query.of(context, STREAM_PARAMETERS);
-      Selection selection = SelectionQuery.of(query);
-      return streams.answerSubscriber(
-          context,
-          query,
-          new Look.At(Scope.CHILDREN, path),
-          state -> ServicesResource.find(state, namespacePath, namespace),
-          event -> describe(event, path, selection));
+      operationId = "registerInstance",
+      summary = "Register an instance; repeating the request renews its lease")
+  @Performs(Action.INSTANCE_PUT)
+  @Accepts(ApiHeader.SESSION_SECRET_IF_BOUND)
+  @Produces(HttpResult.JSON)
+  @APIResponseSchema(InstanceRegistered.class)
+  @Statuses(201)
+  public Uni<HttpResult> register(@BeanParam InstancePath path, InstanceBody body) {
+    if (!(precondition() instanceof Precondition.None)) {
+      throw new ServiceException(
+          ErrorCode.INVALID_HEADER, "Registration does not support If-Match or If-None-Match.");
     }
-    Query query = Query.of(context, PARAMETERS);
-    boolean compact = compact(query);
-    // The compact form cannot tell who is taken out of traffic, and would be the same after a
-    // drain: whoever follows it would pass for knowing. So it has nobody who is.
-    Selection selection = SelectionQuery.of(query, compact ? Health.CRITICAL : null);
-    int limit = limit(query);
-    Cursor cursor = PageParams.cursor(context, query, "");
-    String key = limit + "&" + cursor;
-    return polls.answerSubscriber(
-        context,
-        query,
-        new Look.At(Scope.SUBTREE, path),
-        state -> {
-          ServicesResource.find(state, namespacePath, namespace);
-          Node node = state.tree().find(path);
-          Supplier<byte[]> list =
-              () ->
-                  compact
-                      ? InstanceJson.compact(service, node, selection)
-                      : InstanceJson.page(service, node, state, selection, cursor, limit);
-          Supplier<byte[]> json = () -> node == null ? list.get() : encoded.bytes(key, node, list);
-          long revision = node == null ? EntityTag.ABSENT : node.stat().subtreeRevision();
-          boolean isLong =
-              node != null
-                  && node.subtreeBytes() > Workers.INLINE_BYTES_MAX
-                  && !encoded.knows(key, node);
-          Supplier<HttpResult> answer = () -> HttpResult.of(200, state).withJson(json.get());
-          // The tag is the whole list's: that one page is as before says nothing of the others.
-          boolean isWhole =
-              compact
-                  || (cursor.after().isEmpty()
-                      && (node == null || InstanceKey.count(node) <= limit));
-          return isWhole
-              ? new Look.Seen(revision, isLong, answer, json)
-              : new Look.Seen(revision, isLong, answer);
-        });
+    return registrations
+        .register(call(), path.key(), body.toRegistration(context()))
+        .map(result -> withLease(result, result.get().ttlSeconds()));
   }
 
-  private static boolean compact(Query query) {
-    String form = query.text(FORM);
-    if (form == null) {
-      return false;
+  @DELETE
+  @Path("/{id}")
+  @Operation(operationId = "deregisterInstance", summary = "Deregister an instance")
+  @Performs(Action.INSTANCE_DELETE)
+  @Accepts(ApiHeader.IF_MATCH)
+  public Uni<Versioned<InstanceRemoved>> deregister(@BeanParam InstancePath path) {
+    Precondition condition = precondition();
+    if (condition instanceof Precondition.Absent) {
+      throw new ServiceException(
+          ErrorCode.INVALID_HEADER, "'If-None-Match: *' cannot be used with DELETE.");
     }
-    if (!form.equals(COMPACT)) {
-      throw ServiceException.invalidParameter(FORM, "must be '" + COMPACT + "' or omitted");
-    }
-    if (query.text(Query.LIMIT) != null || query.text(Query.CURSOR) != null) {
-      throw ServiceException.invalidParameter(
-          FORM, "cannot be combined with 'limit' or 'cursor'; use 'subset'");
-    }
-    return true;
+    Long expected = condition instanceof Precondition.Modified match ? match.revision() : null;
+    return registrations.deregister(call(), path.key(), expected);
   }
 
-  /** By default a whole page: a consumer that forgets to turn pages must not miss instances. */
-  private static int limit(Query query) {
-    return (int)
-        query.number(Query.LIMIT, RequestLimits.PAGE_ITEMS_MAX, 1, RequestLimits.PAGE_ITEMS_MAX);
+  @PUT
+  @Path("/{id}/lease")
+  @Operation(
+      operationId = "renewLease",
+      summary = "Renew a lease and optionally report health; on 404, register again")
+  @Performs(Action.INSTANCE_PUT)
+  @Produces(HttpResult.JSON)
+  @APIResponseSchema(LeaseRenewed.class)
+  public Uni<HttpResult> renew(@BeanParam InstancePath path, @Nullable Heartbeat body) {
+    var health = body == null ? null : LeaseReports.Told.of(body.status(), body.output());
+    return registrations
+        .renew(call(), path.key(), health)
+        .map(result -> withLease(result, result.get().ttlSeconds()));
   }
 
-  private @Nullable StreamEvent describe(
-      Event event, dev.muster.core.Path service, Selection selection) {
-    if (event.path().depth() != service.depth() + 1) {
-      return null; // the service itself, which comes and goes with its instances
-    }
-    String id = event.path().name();
-    if (!InstanceKey.isId(id)) {
-      return new StreamEvent("service", Map.of("revision", event.revision()));
-    }
-    if (event.type() == Event.Type.DELETED || !selection.fits(id, event.node())) {
-      return new StreamEvent("deleted", Map.of("id", id, "revision", event.revision()));
-    }
-    return new StreamEvent(
-        event.type() == Event.Type.CREATED ? "created" : "changed",
-        // Weighed by what is set now, not when it happened: never by something older than the
-        // event.
-        // Whoever set something newer is told of next, and has the list read again.
-        InstanceJson.event(
-            id, event.node(), ServiceSettings.of(ledger.local().tree().find(service))));
+  @GET
+  @Path("/{id}/lease")
+  @Operation(operationId = "streamLease", summary = "Renew a lease while a stream is open")
+  @Statuses(409)
+  @Events(KeepAliveParams.EVENTS)
+  public Uni<HttpResult> stream(@BeanParam InstancePath path, @BeanParam KeepAliveParams params) {
+    return params.stream(() -> registrations.keepAlive(call(), path.key()));
+  }
+
+  @PUT
+  @Path("/{id}/drain")
+  @Operation(
+      operationId = "drainInstance",
+      summary = "Drain an instance and optionally wait for subscribers to confirm",
+      description =
+          "With `Prefer: wait=30`, waits up to 30 seconds for every subscriber to confirm a list"
+              + " without the instance. `drained` is true if all did; otherwise `unconfirmed`"
+              + " lists the rest. Repeat the request to keep waiting. `draining` is false if the"
+              + " drain was cancelled meanwhile.")
+  @Performs(Action.DRAIN_PUT)
+  @Accepts(ApiHeader.PREFER)
+  public Uni<Versioned<DrainStatus>> drain(@BeanParam InstancePath path) {
+    return drains.drain(call(), path.key(), Duration.ofSeconds(Headers.waitSeconds(context())));
+  }
+
+  @GET
+  @Path("/{id}/drain")
+  @Operation(
+      operationId = "getDrain",
+      summary = "Read a drain's status and unconfirmed subscribers")
+  public Uni<Versioned<DrainStatus>> getDrain(
+      @BeanParam InstancePath path, @BeanParam ReadParams read) {
+    return drains.get(call(), path.key(), read.options());
+  }
+
+  @DELETE
+  @Path("/{id}/drain")
+  @Operation(operationId = "undrainInstance", summary = "Cancel a drain")
+  @Performs(Action.DRAIN_DELETE)
+  public Uni<Versioned<DrainStatus>> undrain(@BeanParam InstancePath path) {
+    return drains.cancel(call(), path.key());
+  }
+
+  private static HttpResult detail(HttpResult head, RegisteredInstance instance) {
+    HttpResult json = head.withJson(InstanceJson.detail(instance));
+    return instance.callerSpecific() ? json.withHeader("Cache-Control", "no-store") : json;
+  }
+
+  private static HttpResult withLease(Versioned<?> result, @Nullable Number seconds) {
+    HttpResult json = HttpResult.from(result, HttpResult::withJson);
+    return seconds == null ? json : json.withHeader("Muster-Lease-Seconds", seconds.toString());
   }
 }

@@ -1,5 +1,7 @@
 package dev.muster.protocol.rest.discovery;
 
+import static dev.muster.service.ServiceException.invalidField;
+
 import dev.muster.core.Limits;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ServiceSettings;
@@ -7,64 +9,45 @@ import dev.muster.discovery.ServiceSettings.WeightRule;
 import dev.muster.selector.Selector;
 import dev.muster.selector.SelectorException;
 import dev.muster.service.Seconds;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What is set for a service, as it is sent and shown; what is absent has its default.
- *
- * @param protectionThreshold above 0 and up to 1
- */
+/** A service's new settings. Omitted fields get their defaults. */
 public record ServiceBody(
-    @Nullable String owner,
-    @Nullable String description,
-    @Nullable Map<String, String> metadata,
-    @Nullable Double protectionThreshold,
-    @Nullable Long protectionMaxSeconds,
-    @Nullable List<Weight> weights) {
+    @Schema(maxLength = DiscoveryLimits.OWNER_BYTES_MAX) @Nullable String owner,
+    @Schema(maxLength = DiscoveryLimits.DESCRIPTION_BYTES_MAX) @Nullable String description,
+    @Schema(maxProperties = DiscoveryLimits.METADATA_MAX) @Nullable Map<String, String> metadata,
+    @Schema(minimum = "0", exclusiveMinimum = true, maximum = "1")
+        @Nullable Double protectionThreshold,
+    @Min(DiscoveryLimits.PROTECTION_MILLIS_MIN / 1_000)
+        @Max(DiscoveryLimits.PROTECTION_MILLIS_MAX / 1_000)
+        @Nullable Long protectionMaxSeconds,
+    @Schema(maxItems = DiscoveryLimits.WEIGHT_RULES_MAX) @Nullable List<Weight> weights) {
 
-  /** The weight of all that a selector picks. */
-  public record Weight(@Nullable String where, @Nullable Number weight) {
-    private WeightRule toRule(int index) {
-      String field = "weights[" + index + "].";
-      if (where == null || weight == null) {
-        throw InstanceBody.missing(
-            field + (where == null ? "where" : "weight"),
-            "each rule needs a selector such as version=2 and a weight");
-      }
-      try {
-        return new WeightRule(
-            Selector.parse(where),
-            InstanceBody.wholeWeight(field + "weight", weight.doubleValue()));
-      } catch (SelectorException invalid) {
-        throw InstanceBody.invalid(field + "where", String.valueOf(invalid.getMessage()));
-      }
-    }
-  }
-
-  /** The weights alone. */
-  public record Weights(@Nullable List<Weight> weights) {
-    List<WeightRule> toRules() {
-      if (weights == null) {
-        throw InstanceBody.missing(
-            "weights", "a list of {\"where\": a selector, \"weight\": a number}; [] for none");
-      }
-      return rules(weights);
+  /** The weight of the instances that match a selector. */
+  public record Weight(
+      String where,
+      @Schema(implementation = int.class, minimum = "0", maximum = "" + DiscoveryLimits.WEIGHT_MAX)
+          Number weight) {
+    static Weight of(WeightRule rule) {
+      return new Weight(rule.where().toString(), rule.weight());
     }
   }
 
   ServiceSettings toSettings() {
-    ServiceSettings otherwise = ServiceSettings.DEFAULT;
+    ServiceSettings defaults = ServiceSettings.DEFAULT;
     return new ServiceSettings(
-        owner == null ? otherwise.owner() : owner,
-        description == null ? otherwise.description() : description,
-        metadata == null ? Collections.emptySortedMap() : InstanceBody.metadata(metadata),
-        protectionThreshold == null ? otherwise.protectionThreshold() : protectionThreshold,
+        owner == null ? defaults.owner() : owner,
+        description == null ? defaults.description() : description,
+        InstanceBody.sortedMetadata(metadata),
+        protectionThreshold == null ? defaults.protectionThreshold() : protectionThreshold,
         protectionMaxSeconds == null
-            ? otherwise.protectionMaxMillis()
+            ? defaults.protectionMaxMillis()
             : Seconds.toMillis(
                 "service.protection",
                 protectionMaxSeconds,
@@ -73,26 +56,19 @@ public record ServiceBody(
         weights == null ? List.of() : rules(weights));
   }
 
-  static ServiceBody of(ServiceSettings settings) {
-    return new ServiceBody(
-        settings.owner(),
-        settings.description(),
-        settings.metadata(),
-        settings.protectionThreshold(),
-        settings.protectionMaxMillis() / 1_000,
-        settings.weights().stream()
-            .map(rule -> new Weight(rule.where().toString(), rule.weight()))
-            .toList());
-  }
-
-  private static List<WeightRule> rules(List<@Nullable Weight> weights) {
+  static List<WeightRule> rules(List<Weight> weights) {
     Limits.atMost("service.weights", weights.size(), DiscoveryLimits.WEIGHT_RULES_MAX, "rules");
     List<WeightRule> rules = new ArrayList<>();
-    for (Weight weight : weights) {
-      if (weight == null) {
-        throw InstanceBody.invalid("weights", "a rule must be an object, not null");
+    for (Weight rule : InstanceBody.withoutNulls("weights", weights)) {
+      String field = "weights[" + rules.size() + "].";
+      try {
+        rules.add(
+            new WeightRule(
+                Selector.parse(rule.where),
+                InstanceBody.wholeWeight(field + "weight", rule.weight.doubleValue())));
+      } catch (SelectorException e) {
+        throw invalidField(field + "where", "is not a valid selector: " + e.getMessage());
       }
-      rules.add(weight.toRule(rules.size()));
     }
     return rules;
   }

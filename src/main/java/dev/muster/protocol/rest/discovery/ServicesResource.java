@@ -1,136 +1,239 @@
 package dev.muster.protocol.rest.discovery;
 
-import dev.muster.config.Namespaces;
-import dev.muster.core.Event;
-import dev.muster.core.Node;
-import dev.muster.core.State;
-import dev.muster.discovery.InstanceKey;
-import dev.muster.protocol.http.Headers;
+import static dev.muster.protocol.rest.binding.CurrentRequest.call;
+import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
+
+import dev.muster.config.Precondition;
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.ServiceSettings;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.Query;
-import dev.muster.protocol.http.RequestPath;
+import dev.muster.protocol.http.Json;
 import dev.muster.protocol.http.ResponseCache;
-import dev.muster.protocol.rest.EventStreams;
-import dev.muster.protocol.rest.LongPolls;
-import dev.muster.protocol.rest.Look;
+import dev.muster.protocol.rest.binding.Accepts;
+import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.PageParams;
-import dev.muster.protocol.rest.config.ItemSearch;
+import dev.muster.protocol.rest.binding.Performs;
+import dev.muster.protocol.rest.binding.PollParams;
+import dev.muster.protocol.rest.binding.ReadParams;
+import dev.muster.protocol.rest.binding.StreamParams;
+import dev.muster.protocol.rest.openapi.Events;
+import dev.muster.protocol.rest.openapi.Statuses;
+import dev.muster.service.Action;
 import dev.muster.service.Cursor;
 import dev.muster.service.ErrorCode;
+import dev.muster.service.RequestLimits;
 import dev.muster.service.ServiceException;
-import dev.muster.service.Workers;
-import dev.muster.service.watch.StreamEvent;
-import dev.muster.watch.Scope;
+import dev.muster.service.Versioned;
+import dev.muster.service.discovery.CatalogService;
+import dev.muster.service.discovery.ProtectionService;
+import dev.muster.service.discovery.ProtectionService.ServiceProtectionEnded;
+import dev.muster.service.discovery.ServiceKey;
+import dev.muster.service.discovery.ServiceSet;
+import dev.muster.service.discovery.ServiceSet.ServiceFilter;
+import dev.muster.service.discovery.ServiceSet.ServicePage;
+import dev.muster.service.discovery.SettingsService;
+import dev.muster.service.discovery.SettingsService.ServiceReset;
+import dev.muster.service.discovery.SubscriberService;
+import dev.muster.service.discovery.SubscriberService.Confirmed;
+import dev.muster.service.discovery.SubscriberService.SubscriberList;
+import dev.muster.service.watch.ReadOptions;
 import io.smallrye.mutiny.Uni;
-import io.vertx.ext.web.RoutingContext;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MediaType;
+import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.enums.ParameterIn;
-import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jboss.resteasy.reactive.RestPath;
+import org.jboss.resteasy.reactive.RestQuery;
 import org.jspecify.annotations.Nullable;
 
-/** The services of a namespace. */
 @Path("/api/v1/namespaces/{namespace}/services")
 @Tag(name = "Services")
-@Produces(MediaType.APPLICATION_JSON)
 public class ServicesResource {
-  private static final int NAMESPACE = 3;
-
-  private final LongPolls polls;
-  private final ResponseCache encoded;
-  private final EventStreams streams;
-  private final ServiceLists lists;
+  private final CatalogService catalog;
+  private final SettingsService settings;
+  private final ProtectionService protection;
+  private final SubscriberService subscribers;
+  private final ResponseCache cache;
 
   ServicesResource(
-      LongPolls polls, ResponseCache encoded, EventStreams streams, ServiceLists lists) {
-    this.lists = lists;
-    this.polls = polls;
-    this.encoded = encoded;
-    this.streams = streams;
+      CatalogService catalog,
+      SettingsService settings,
+      ProtectionService protection,
+      SubscriberService subscribers,
+      ResponseCache cache) {
+    this.catalog = catalog;
+    this.settings = settings;
+    this.protection = protection;
+    this.subscribers = subscribers;
+    this.cache = cache;
+  }
+
+  public record ServicePath(@RestPath String namespace, @RestPath String service) {
+    ServiceKey key() {
+      return new ServiceKey(namespace, service);
+    }
+  }
+
+  /** A service's settings. The revision is 0 if they are the defaults. */
+  public record Service(
+      String name,
+      long revision,
+      String owner,
+      String description,
+      Map<String, String> metadata,
+      double protectionThreshold,
+      long protectionMaxSeconds,
+      List<ServiceBody.Weight> weights) {
+    static Versioned<Service> of(ServicePath path, Versioned<ServiceSettings> result) {
+      return result.map(
+          value ->
+              new Service(
+                  path.service(),
+                  result.version(),
+                  value.owner(),
+                  value.description(),
+                  value.metadata(),
+                  value.protectionThreshold(),
+                  value.protectionMaxMillis() / 1_000,
+                  value.weights().stream().map(ServiceBody.Weight::of).toList()));
+    }
+  }
+
+  public record Weights(
+      @Schema(maxItems = DiscoveryLimits.WEIGHT_RULES_MAX) List<ServiceBody.Weight> weights) {}
+
+  public record ConfirmationBody(@Min(0) Long revision) {}
+
+  @GET
+  @Operation(
+      operationId = "listServices",
+      summary = "List or watch services and their instance counts",
+      description = ServiceSearch.PAGING)
+  @Produces(HttpResult.JSON)
+  @APIResponseSchema(ServicePage.class)
+  @Events("`created`, `deleted` (`name`, `revision`)")
+  public Uni<HttpResult> list(
+      @RestPath String namespace,
+      @BeanParam ServiceSearch search,
+      @BeanParam PageParams page,
+      @BeanParam PollParams poll,
+      @BeanParam StreamParams stream) {
+    if (stream.isRequested()) {
+      ReadOptions options = new ReadParams(poll.consistency()).options();
+      return catalog
+          .watchServices(call(), namespace, options, stream.after())
+          .map(HttpResult::events);
+    }
+    ServiceFilter filter = search.filter();
+    Cursor cursor = page.cursor();
+    var json =
+        new SharedJson<ServiceSet>(
+            cache, cursor, all -> Json.encode(all.page(filter, cursor).withoutNamespaces()));
+    return catalog.services(call(), namespace, null, poll.options(), json).map(SharedJson::respond);
   }
 
   @GET
-  @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
-  @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
-  @Parameter(name = Query.FROM, in = ParameterIn.QUERY)
-  @Parameter(name = ServiceLists.FAILING, in = ParameterIn.QUERY)
-  @Parameter(
-      name = ItemSearch.SEARCH,
-      in = ParameterIn.QUERY,
-      description = ServiceLists.SEARCH_DESCRIPTION,
-      schema = @Schema(type = SchemaType.STRING, minLength = 1, maxLength = 256))
+  @Path("/{service}")
+  @Operation(operationId = "getService", summary = "Read a service's settings or the defaults")
+  public Uni<Versioned<Service>> get(@BeanParam ServicePath path, @BeanParam PollParams poll) {
+    return settings.get(call(), path.key(), poll.options()).map(result -> Service.of(path, result));
+  }
+
+  @PUT
+  @Path("/{service}")
   @Operation(
-      operationId = "listServices",
-      summary = "Lists services with their instance counts; long poll, or SSE",
-      description = ServiceLists.PAGES)
-  public Uni<HttpResult> list(@Context RoutingContext context) {
-    String namespace = RequestPath.of(context).segment(NAMESPACE);
-    dev.muster.core.Path path = InstanceKey.namespacePath(namespace);
-    if (Headers.wantsEvents(context)) {
-      return streams.answer(
-          context,
-          Query.of(context, EventStreams.PARAMETERS),
-          new Look.At(Scope.CHILDREN, path),
-          state -> find(state, path, namespace),
-          event -> describe(event, path));
-    }
-    Query query = Query.of(context, ServiceLists.PARAMETERS);
-    ServiceLists.Wanted wanted = ServiceLists.Wanted.of(query);
-    int limit = query.limit();
-    Cursor cursor = PageParams.cursor(context, query, "");
-    String key = limit + "&" + cursor;
-    return polls.answer(
-        context,
-        query,
-        new Look.At(Scope.SUBTREE, path),
-        state -> {
-          Node services = find(state, path, namespace);
-          return new Look.Seen(
-              services.stat().subtreeRevision(),
-              services.subtreeBytes() > Workers.INLINE_BYTES_MAX && !encoded.knows(key, services),
-              () ->
-                  HttpResult.of(200, state)
-                      .withJson(
-                          encoded.json(
-                              key, services, () -> page(services, wanted, cursor, limit))));
-        });
+      operationId = "putService",
+      summary = "Replace a service's settings; omitted fields get their defaults")
+  @Performs(Action.SERVICE_PUT)
+  @Accepts({ApiHeader.FENCE, ApiHeader.IF_MATCH, ApiHeader.IF_ABSENT})
+  @Statuses(201)
+  public Uni<Versioned<Service>> put(@BeanParam ServicePath path, ServiceBody body) {
+    return settings
+        .put(call(), path.key(), body.toSettings(), expectedVersion())
+        .map(result -> Service.of(path, result));
   }
 
-  /** The node of the namespace's services, which is there as long as the namespace. */
-  static Node find(State state, dev.muster.core.Path path, String namespace) {
-    Node node = Namespaces.exists(state, namespace) ? state.tree().find(path) : null;
-    if (node == null) {
+  @PUT
+  @Path("/{service}/weights")
+  @Operation(operationId = "putWeights", summary = "Replace a service's weight rules atomically")
+  @Performs(Action.WEIGHTS_PUT)
+  @Accepts({ApiHeader.FENCE, ApiHeader.IF_MATCH})
+  public Uni<Versioned<Service>> putWeights(@BeanParam ServicePath path, Weights body) {
+    return settings
+        .putWeights(call(), path.key(), ServiceBody.rules(body.weights()), expectedVersion())
+        .map(result -> Service.of(path, result));
+  }
+
+  @DELETE
+  @Path("/{service}")
+  @Operation(
+      operationId = "deleteService",
+      summary = "Reset a service's settings; its instances stay")
+  @Performs(Action.SERVICE_DELETE)
+  @Accepts({ApiHeader.FENCE, ApiHeader.IF_MATCH})
+  public Uni<Versioned<ServiceReset>> reset(@BeanParam ServicePath path) {
+    return settings.reset(call(), path.key(), expectedVersion());
+  }
+
+  @DELETE
+  @Path("/{service}/protection")
+  @Operation(
+      operationId = "endProtection",
+      summary = "End a service's mass-failure protection, so unresponsive instances expire")
+  @Performs(Action.PROTECTION_DELETE)
+  public Uni<Versioned<ServiceProtectionEnded>> endProtection(@BeanParam ServicePath path) {
+    return protection.endForService(call(), path.key());
+  }
+
+  @GET
+  @Path("/{service}/subscribers")
+  @Operation(
+      operationId = "listSubscribers",
+      summary = "List a service's subscribers on all nodes, oldest revision first")
+  public Uni<Versioned<SubscriberList>> listSubscribers(
+      @BeanParam ServicePath path,
+      @Parameter(description = "The maximum number of results")
+          @RestQuery
+          @Min(1)
+          @Max(RequestLimits.PAGE_ITEMS_MAX)
+          @DefaultValue("" + RequestLimits.PAGE_ITEMS_DEFAULT)
+          int limit) {
+    return subscribers.list(call(), path.key(), limit);
+  }
+
+  @PUT
+  @Path("/{service}/subscribers/{subscriber}")
+  @Operation(
+      operationId = "confirmSubscription",
+      summary = "Confirm the revision that a client has applied to all its views of a service")
+  @Performs(Action.SUBSCRIBER_PUT)
+  public Uni<Versioned<Confirmed>> confirm(
+      @BeanParam ServicePath path, @RestPath String subscriber, ConfirmationBody body) {
+    return subscribers.confirm(call(), path.key(), subscriber, body.revision());
+  }
+
+  private static @Nullable Long expectedVersion() {
+    Precondition condition = precondition();
+    if (condition instanceof Precondition.Present) {
       throw new ServiceException(
-          ErrorCode.UNKNOWN_NAMESPACE, "namespace '" + namespace + "' does not exist");
+          ErrorCode.INVALID_HEADER,
+          "'If-Match: *' is not supported here. Send the revision you read.");
     }
-    return node;
-  }
-
-  private Object page(Node services, ServiceLists.Wanted wanted, Cursor cursor, int limit) {
-    ServiceLists.Page page = lists.page(wanted, limit);
-    boolean more = !page.take(null, services, cursor.after());
-    return page.end(cursor, services.children().size(), more);
-  }
-
-  /** A service that appears or, some time after its last instance, disappears. */
-  private static @Nullable StreamEvent describe(Event event, dev.muster.core.Path services) {
-    boolean service = event.path().depth() == services.depth() + 1;
-    return switch (event.type()) {
-      case CREATED -> service ? event("created", event) : null;
-      case DELETED -> service ? event("deleted", event) : null;
-      case DATA_CHANGED, ATTRIBUTES_CHANGED -> null;
-    };
-  }
-
-  private static StreamEvent event(String name, Event event) {
-    return new StreamEvent(name, Map.of("name", event.path().name(), "revision", event.revision()));
+    if (condition instanceof Precondition.Modified modified) {
+      return modified.revision();
+    }
+    return condition instanceof Precondition.Absent ? Versioned.ABSENT : null;
   }
 }

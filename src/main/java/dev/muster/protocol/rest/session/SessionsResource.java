@@ -1,228 +1,119 @@
 package dev.muster.protocol.rest.session;
 
+import static dev.muster.protocol.rest.binding.CurrentRequest.call;
+import static dev.muster.protocol.rest.binding.CurrentRequest.context;
+
 import dev.muster.core.Limits;
-import dev.muster.core.Session;
-import dev.muster.core.State;
-import dev.muster.duty.Heartbeats;
-import dev.muster.ledger.Ledger;
-import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.protocol.http.Query;
-import dev.muster.protocol.http.RequestPath;
-import dev.muster.protocol.rest.Reads;
+import dev.muster.protocol.rest.binding.Accepts;
+import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.PageParams;
-import dev.muster.service.Cursor;
-import dev.muster.service.ErrorCode;
+import dev.muster.protocol.rest.binding.Performs;
+import dev.muster.protocol.rest.binding.ReadParams;
+import dev.muster.protocol.rest.openapi.Events;
+import dev.muster.service.Action;
 import dev.muster.service.Seconds;
-import dev.muster.service.ServiceException;
-import dev.muster.session.SessionId;
-import dev.muster.session.Sessions;
+import dev.muster.service.Versioned;
+import dev.muster.service.session.SessionService;
+import dev.muster.service.session.SessionService.SessionClosed;
+import dev.muster.service.session.SessionService.SessionDetail;
+import dev.muster.service.session.SessionService.SessionOpened;
+import dev.muster.service.session.SessionService.SessionPage;
+import dev.muster.service.session.SessionService.SessionRenewed;
 import io.smallrye.mutiny.Uni;
-import io.vertx.ext.web.RoutingContext;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MediaType;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.OptionalLong;
-import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.enums.ParameterIn;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jboss.resteasy.reactive.RestPath;
 import org.jspecify.annotations.Nullable;
 
-/** Sessions: opened, kept alive, ended. */
 @Path("/api/v1/sessions")
 @Tag(name = "Sessions")
-@Produces(MediaType.APPLICATION_JSON)
 public class SessionsResource {
-  private static final int ID = 3;
   private static final long TTL_SECONDS_DEFAULT = 15;
 
-  /** As many of a session's nodes as an answer names. */
-  private static final int NODES_SHOWN_MAX = 100;
+  private final SessionService sessions;
 
-  private final Sessions sessions;
-  private final Heartbeats heartbeats;
-  private final Ledger ledger;
-  private final Reads reads;
-
-  SessionsResource(Sessions sessions, Heartbeats heartbeats, Ledger ledger, Reads reads) {
+  SessionsResource(SessionService sessions) {
     this.sessions = sessions;
-    this.heartbeats = heartbeats;
-    this.ledger = ledger;
-    this.reads = reads;
   }
 
-  /** What a client sends to open one. */
-  public record Opening(@Nullable Long ttlSeconds, @Nullable String owner) {}
+  public record SessionBody(
+      @Min(Limits.SESSION_TTL_MILLIS_MIN / 1_000) @Max(Limits.SESSION_TTL_MILLIS_MAX / 1_000)
+          @Nullable Long ttlSeconds,
+      @Schema(maxLength = Limits.SESSION_OWNER_BYTES_MAX) @Nullable String owner) {}
 
   @POST
   @Operation(
       operationId = "openSession",
-      summary = "Opens a session. Its secret is returned only once")
-  @RequestBody(
-      required = false,
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_JSON,
-              schema = @Schema(implementation = Opening.class)))
-  @APIResponse(
-      responseCode = "201",
-      description = "The new session's id and secret",
-      content = @Content(mediaType = MediaType.APPLICATION_JSON))
-  public Uni<HttpResult> open(@Context RoutingContext context) {
-    Query.of(context, Set.of());
-    return Bodies.optionalJson(context, Opening.class)
-        .flatMap(
-            sent -> {
-              Opening body = sent == null ? new Opening(null, null) : sent;
-              long seconds = body.ttlSeconds() == null ? TTL_SECONDS_DEFAULT : body.ttlSeconds();
-              String owner = body.owner() == null ? "" : body.owner();
-              long millis =
-                  Seconds.toMillis(
-                      "session.ttl",
-                      seconds,
-                      Limits.SESSION_TTL_MILLIS_MIN,
-                      Limits.SESSION_TTL_MILLIS_MAX);
-              return Uni.createFrom().completionStage(() -> sessions.open(millis, owner));
-            })
+      summary = "Open a session. Its secret is returned only once")
+  @Performs(Action.SESSION_CREATE)
+  @Produces(HttpResult.JSON)
+  @APIResponseSchema(value = SessionOpened.class, responseCode = "201")
+  public Uni<HttpResult> open(@Nullable SessionBody body) {
+    long ttlMillis =
+        Seconds.toMillis(
+            "session.ttl",
+            body == null || body.ttlSeconds == null ? TTL_SECONDS_DEFAULT : body.ttlSeconds,
+            Limits.SESSION_TTL_MILLIS_MIN,
+            Limits.SESSION_TTL_MILLIS_MAX);
+    return sessions
+        .open(call(), ttlMillis, body == null || body.owner == null ? "" : body.owner)
         .map(
-            opened ->
-                HttpResult.of(201)
-                    .withRevision(opened.revision())
+            result ->
+                HttpResult.from(result, HttpResult::withJson)
                     .withHeader("Cache-Control", "no-store")
-                    .withHeader("Location", "/api/v1/sessions/" + SessionId.format(opened.id()))
-                    .withJson(
-                        Map.of(
-                            "id", SessionId.format(opened.id()),
-                            "secret", opened.secret(),
-                            "ttlSeconds", Seconds.ofMillis(opened.ttlMillis()),
-                            "revision", opened.revision())));
+                    .withHeader("Location", "/api/v1/sessions/" + result.get().id()));
   }
 
   @GET
-  @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
-  @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
-  @Operation(operationId = "listSessions", summary = "Lists sessions, sorted by id")
-  public Uni<HttpResult> list(@Context RoutingContext context) {
-    Query query = Query.of(context, Set.of(Query.CONSISTENCY, Query.LIMIT, Query.CURSOR));
-    int limit = query.limit();
-    Cursor cursor = PageParams.cursor(context, query, "");
-    long after =
-        cursor.after().isEmpty() ? 0 : SessionId.parse(cursor.after()).orElseThrow(Cursor::foreign);
-    return reads.state(context, query).map(state -> page(state, cursor, after, limit));
-  }
-
-  private HttpResult page(State state, Cursor cursor, long after, int limit) {
-    List<Object> page = new ArrayList<>();
-    long last = 0;
-    for (Session session : state.sessions().tailMap(after, false).values()) {
-      if (page.size() == limit) {
-        break;
-      }
-      page.add(describe(session));
-      last = session.id();
-    }
-    Map<String, Object> body = new LinkedHashMap<>();
-    body.put("sessions", page);
-    body.put("total", state.sessions().size());
-    if (last > 0 && state.sessions().higherKey(last) != null) {
-      body.put("next", cursor.next(SessionId.format(last)));
-    }
-    return HttpResult.of(200, state).withJson(body);
-  }
-
-  private Map<String, Object> describe(Session session) {
-    Map<String, Object> body = new LinkedHashMap<>();
-    body.put("id", SessionId.format(session.id()));
-    body.put("owner", session.owner());
-    body.put("ttlSeconds", Seconds.ofMillis(session.ttlMillis()));
-    body.put("openedMillis", session.openedMillis());
-    body.put("nodes", session.ephemerals().size());
-    OptionalLong left = heartbeats.millisLeft(session.id());
-    if (left.isPresent()) { // the leader alone knows
-      body.put("millisLeft", left.getAsLong());
-    }
-    return body;
+  @Operation(operationId = "listSessions", summary = "List sessions by id")
+  public Uni<Versioned<SessionPage>> list(@BeanParam PageParams page, @BeanParam ReadParams read) {
+    return sessions.list(call(), page.cursor(), read.options());
   }
 
   @GET
   @Path("/{id}")
-  @Operation(operationId = "getSession", summary = "Returns a session and the nodes it owns")
-  public Uni<HttpResult> get(@Context RoutingContext context) {
-    Query query = Query.of(context, Set.of(Query.CONSISTENCY));
-    long id = id(context);
-    return reads
-        .state(context, query)
-        .map(
-            state -> {
-              Session session = state.sessions().get(id);
-              if (session == null) {
-                throw new ServiceException(
-                    ErrorCode.UNKNOWN_SESSION,
-                    "Session " + SessionId.format(id) + " does not exist or has ended.");
-              }
-              Map<String, Object> body = describe(session);
-              body.put(
-                  "paths",
-                  session.ephemerals().stream()
-                      .limit(NODES_SHOWN_MAX)
-                      .map(Object::toString)
-                      .toList());
-              return HttpResult.of(200, state).withJson(body);
-            });
+  @Operation(operationId = "getSession", summary = "Read a session and the nodes it owns")
+  public Uni<Versioned<SessionDetail>> get(@RestPath String id, @BeanParam ReadParams read) {
+    return sessions.get(call(), SessionSecrets.id(id), read.options());
   }
 
   @PUT
   @Path("/{id}")
-  @Operation(operationId = "keepSession", summary = "Renews a session's TTL")
-  public Uni<HttpResult> keep(@Context RoutingContext context) {
-    Query.of(context, Set.of());
-    long id = id(context);
-    String secret = SessionSecrets.of(context);
-    return Uni.createFrom()
-        .completionStage(() -> sessions.keepAlive(id, secret))
-        .map(
-            session ->
-                HttpResult.of(200, ledger.local())
-                    .withJson(
-                        Map.of(
-                            "id", SessionId.format(id),
-                            "ttlSeconds", Seconds.ofMillis(session.ttlMillis()))));
+  @Operation(operationId = "keepSession", summary = "Renew a session's TTL")
+  @Performs(Action.SESSION_PUT)
+  @Accepts(ApiHeader.SESSION_SECRET)
+  public Uni<Versioned<SessionRenewed>> renew(@RestPath String id) {
+    return sessions.renew(call(), SessionSecrets.id(id), SessionSecrets.of(context()));
+  }
+
+  @GET
+  @Path("/{id}/stream")
+  @Operation(operationId = "streamSession", summary = "Keep a session alive while a stream is open")
+  @Accepts(ApiHeader.SESSION_SECRET)
+  @Events(KeepAliveParams.EVENTS)
+  public Uni<HttpResult> stream(@RestPath String id, @BeanParam KeepAliveParams params) {
+    return params.stream(
+        () -> sessions.keepAlive(call(), SessionSecrets.id(id), SessionSecrets.of(context())));
   }
 
   @DELETE
   @Path("/{id}")
-  @Operation(
-      operationId = "closeSession",
-      summary = "Ends a session and deletes its ephemeral nodes")
-  public Uni<HttpResult> close(@Context RoutingContext context) {
-    Query.of(context, Set.of());
-    long id = id(context);
-    String secret = SessionSecrets.of(context);
-    return Uni.createFrom()
-        .completionStage(() -> sessions.close(id, secret))
-        .map(
-            closed ->
-                HttpResult.of(200)
-                    .withRevision(closed.revision())
-                    .withJson(Map.of("id", SessionId.format(id), "revision", closed.revision())));
-  }
-
-  private static long id(RoutingContext context) {
-    return SessionSecrets.id(RequestPath.of(context).segment(ID));
+  @Operation(operationId = "closeSession", summary = "End a session and delete its ephemeral nodes")
+  @Performs(Action.SESSION_DELETE)
+  @Accepts(ApiHeader.SESSION_SECRET)
+  public Uni<Versioned<SessionClosed>> close(@RestPath String id) {
+    return sessions.close(call(), SessionSecrets.id(id), SessionSecrets.of(context()));
   }
 }

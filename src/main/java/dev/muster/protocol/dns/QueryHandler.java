@@ -1,7 +1,7 @@
 package dev.muster.protocol.dns;
 
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
+import dev.muster.service.discovery.PublicCatalog;
+import dev.muster.service.discovery.PublicCatalog.Snapshot;
 import io.vertx.core.Vertx;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -10,39 +10,38 @@ import org.jboss.logging.Logger;
 import org.xbill.DNS.Rcode;
 
 /**
- * Answers queries from this node's local state: at once, or by a worker if that takes long. Until
- * this node has caught up with the cluster after its start it knows less than it did before, and
- * says SERVFAIL, so that resolvers ask another node; from then on it answers what it knows, with a
- * majority or without. From any event loop.
+ * Answers queries from the local catalog, on a worker if that is slow. After a restart it returns
+ * SERVFAIL until the node has caught up, so that resolvers try another node. From then on it needs
+ * no quorum. Thread-safe.
  */
-final class Answering {
+final class QueryHandler {
   private static final Logger LOG = Logger.getLogger("muster");
   private static final long RETRY_MILLIS = 1_000;
   private static final long LOG_NANOS = 60_000_000_000L;
 
   private final Vertx vertx;
-  private final Ledger ledger;
+  private final PublicCatalog catalog;
   private final Responder responder;
   private final DnsListener listener;
-  private final AtomicInteger underWay = new AtomicInteger();
+  private final AtomicInteger inFlight = new AtomicInteger();
   private final AtomicLong loggedNanos = new AtomicLong(System.nanoTime() - LOG_NANOS);
   private volatile boolean caughtUp;
   private volatile boolean closed;
 
-  Answering(Vertx vertx, Ledger ledger, Responder responder, DnsListener listener) {
+  QueryHandler(Vertx vertx, PublicCatalog catalog, Responder responder, DnsListener listener) {
     this.vertx = vertx;
-    this.ledger = ledger;
+    this.catalog = catalog;
     this.responder = responder;
     this.listener = listener;
   }
 
-  /** Asks until a majority has said what there is. */
+  /** Retries until this node has caught up with the cluster. */
   void begin() {
     var unused =
-        ledger
-            .fresh()
+        catalog
+            .catchUp()
             .whenComplete(
-                (state, error) -> {
+                (done, error) -> {
                   if (error == null) {
                     caughtUp = true;
                   } else if (!closed) {
@@ -73,20 +72,20 @@ final class Answering {
       send(query, responder.refuse(query, Rcode.SERVFAIL), transport, reply);
       return true;
     }
-    State state = ledger.local();
-    boolean isLong;
+    Snapshot snapshot = catalog.snapshot();
+    boolean isSlow;
     try {
-      isLong = responder.isLong(query, state);
+      isSlow = responder.isSlow(query, snapshot);
     } catch (RuntimeException bug) {
       send(query, failed(query, bug), transport, reply);
       return true;
     }
-    if (!isLong) {
-      send(query, answer(query, state), transport, reply);
+    if (!isSlow) {
+      send(query, answer(query, snapshot), transport, reply);
       return true;
     }
-    if (underWay.incrementAndGet() > DnsLimits.UNDER_WAY_MAX) {
-      underWay.decrementAndGet();
+    if (inFlight.incrementAndGet() > DnsLimits.UNDER_WAY_MAX) {
+      inFlight.decrementAndGet();
       if (udp) {
         listener.dropped(transport);
         return false;
@@ -95,10 +94,10 @@ final class Answering {
       return true;
     }
     vertx
-        .executeBlocking(() -> answer(query, state), false)
+        .executeBlocking(() -> answer(query, snapshot), false)
         .onComplete(
             done -> {
-              underWay.decrementAndGet();
+              inFlight.decrementAndGet();
               send(
                   query,
                   done.succeeded() ? done.result() : responder.refuse(query, Rcode.SERVFAIL),
@@ -108,9 +107,9 @@ final class Answering {
     return true;
   }
 
-  private Responder.Reply answer(Responder.Query query, State state) {
+  private Responder.Reply answer(Responder.Query query, Snapshot snapshot) {
     try {
-      return responder.answer(query, state);
+      return responder.answer(query, snapshot);
     } catch (RuntimeException bug) {
       return failed(query, bug);
     }

@@ -1,0 +1,150 @@
+package dev.muster.protocol.rest.session;
+
+import dev.muster.protocol.http.EventStream;
+import dev.muster.protocol.http.ProblemDetails;
+import dev.muster.service.Errors;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.Seconds;
+import dev.muster.service.ServiceException;
+import dev.muster.service.session.KeepAlive;
+import dev.muster.service.watch.WaitingCalls;
+import io.vertx.core.Context;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Renews a session while an SSE stream is open. Runs on a single event loop. */
+final class KeepAliveStream {
+  /** The end of the session is reported within this time. */
+  private static final long TICK_MILLIS = 500;
+
+  private final HttpServerResponse response;
+  private final Context loop;
+  private final KeepAlive session;
+  private final boolean endOnClose;
+  private final long renewMillis;
+  private WaitingCalls.@Nullable Ticket ticket;
+  private long timer = -1;
+  private long renewDueMillis = nowMillis();
+  private long writableAtMillis = nowMillis();
+  private long writtenAtMillis;
+  private boolean closed;
+
+  KeepAliveStream(RoutingContext routing, KeepAlive session, boolean endOnClose) {
+    this.response = routing.response();
+    this.loop = routing.vertx().getOrCreateContext();
+    this.session = session;
+    this.endOnClose = endOnClose;
+    this.renewMillis = session.ttlMillis() / 3;
+  }
+
+  void begin() {
+    if (response.closed()) {
+      disconnected();
+      return;
+    }
+    response.setChunked(true);
+    response.closeHandler(ignored -> disconnected());
+    response.exceptionHandler(failure -> disconnected());
+    try {
+      ticket = session.enter();
+    } catch (ServiceException full) {
+      finish("problem", ProblemDetails.json(full));
+      return;
+    }
+    ticket.whenAccessChanges(() -> loop.runOnContext(ignored -> reauthorize()));
+    if (reauthorize()) {
+      timer = loop.owner().setPeriodic(Math.min(TICK_MILLIS, renewMillis), fired -> tick());
+      send(
+          "kept",
+          Map.of(
+              "session", session.sessionId(), "ttlSeconds", Seconds.ofMillis(session.ttlMillis())));
+      renewIfDue(nowMillis());
+      ticket.whenDraining(() -> loop.runOnContext(ignored -> finish("moved")));
+    }
+  }
+
+  private void tick() {
+    long now = nowMillis();
+    if (closed || session.hasEnded()) {
+      finish("ended");
+      return;
+    }
+    if (response.writeQueueFull()) {
+      // Comments are tiny, so a client that reads none for a whole TTL is gone.
+      if (now - writableAtMillis > session.ttlMillis()) {
+        disconnected();
+        response.reset();
+      }
+      return;
+    }
+    writableAtMillis = now;
+    if (now - writtenAtMillis >= Math.min(RequestLimits.STREAM_BOOKMARK_MILLIS, renewMillis)) {
+      if (!reauthorize()) {
+        return;
+      }
+      write(":\n\n");
+    }
+    renewIfDue(now);
+  }
+
+  private void renewIfDue(long now) {
+    if (now >= renewDueMillis && session.renew()) {
+      renewDueMillis = now + renewMillis;
+    }
+  }
+
+  /** Ends the stream if its client has lost access. Returns whether it is still open. */
+  private boolean reauthorize() {
+    if (!closed && ticket != null && !response.writeQueueFull()) {
+      try {
+        ticket.reauthorize();
+      } catch (RuntimeException denied) {
+        finish("problem", ProblemDetails.json(Errors.of(denied)));
+      }
+    }
+    return !closed;
+  }
+
+  private void disconnected() {
+    if (close() && endOnClose) {
+      session.endAfterDisconnect();
+    }
+  }
+
+  private void finish(String event) {
+    finish(event, Map.of("session", session.sessionId()));
+  }
+
+  private void finish(String event, Object data) {
+    if (close()) {
+      send(event, data);
+      response.end();
+    }
+  }
+
+  /** Returns false if the stream was already closed. */
+  private boolean close() {
+    boolean wasOpen = !closed;
+    closed = true;
+    loop.owner().cancelTimer(timer);
+    if (ticket != null) {
+      ticket.release();
+    }
+    return wasOpen;
+  }
+
+  private void send(String event, Object data) {
+    write("event: " + event + "\ndata: " + EventStream.json(data) + "\n\n");
+  }
+
+  private void write(String text) {
+    writtenAtMillis = nowMillis();
+    response.write(text);
+  }
+
+  private static long nowMillis() {
+    return System.nanoTime() / 1_000_000;
+  }
+}

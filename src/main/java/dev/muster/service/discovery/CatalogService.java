@@ -1,0 +1,229 @@
+package dev.muster.service.discovery;
+
+import dev.muster.access.Address;
+import dev.muster.core.Bytes;
+import dev.muster.core.Event;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.Selection;
+import dev.muster.discovery.ServiceSettings;
+import dev.muster.ledger.Ledger;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.ChangeStream;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.StateQuery;
+import dev.muster.service.watch.StreamEvent;
+import dev.muster.service.watch.WatchPoint;
+import dev.muster.subscriber.Kind;
+import dev.muster.subscriber.Subscribers;
+import dev.muster.subscriber.Subscription;
+import dev.muster.watch.Scope;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.Collections;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds and watches services and instances. A list is passed to the adapter's {@code render}
+ * function as a typed view after every change, so that polls can share one encoding.
+ */
+@Singleton
+public class CatalogService {
+  private final Ledger ledger;
+  private final BlockingQueries queries;
+  private final Subscribers subscribers;
+
+  CatalogService(Ledger ledger, BlockingQueries queries, Subscribers subscribers) {
+    this.ledger = ledger;
+    this.queries = queries;
+    this.subscribers = subscribers;
+  }
+
+  /**
+   * An instance with its own weight and its health checks.
+   *
+   * @param json the stored registration, masked for the caller
+   * @param callerSpecific whether other callers may get different JSON for the same version
+   */
+  public record RegisteredInstance(InstanceView view, Bytes json, boolean callerSpecific) {}
+
+  /** Reads all services, or narrows them to a namespace or to one service in it. */
+  public <T> Uni<Versioned<T>> services(
+      Call call,
+      @Nullable String namespace,
+      @Nullable String service,
+      ReadOptions options,
+      Function<ServiceSet, Observation<T>> render) {
+    Path path;
+    Address address;
+    if (namespace == null) {
+      if (service != null) {
+        throw ServiceException.invalidParameter("service", "requires 'namespace'");
+      }
+      path = InstanceKey.SERVICES;
+      address = Addresses.NAMESPACES;
+    } else if (service == null) {
+      path = InstanceKey.namespacePath(namespace);
+      address = Addresses.services(namespace);
+    } else {
+      path = InstanceKey.servicePath(namespace, service);
+      address = Addresses.service(namespace, service);
+    }
+    StateQuery<T> query =
+        state -> {
+          if (namespace != null) {
+            NamespaceChecks.requireExists(state, namespace);
+          }
+          return render.apply(new ServiceSet(state, path));
+        };
+    return call.perform(Action.READ, address)
+        .run(() -> queries.poll(call, options, WatchPoint.subtree(path), query));
+  }
+
+  /** Streams the creation and deletion of services. */
+  public Uni<Versioned<ChangeStream>> watchServices(
+      Call call, String namespace, ReadOptions options, long after) {
+    var point = new WatchPoint(Scope.CHILDREN, InstanceKey.namespacePath(namespace));
+    var stream = new ChangeStream(queries, call, point, CatalogService::serviceEvent);
+    return call.perform(Action.READ, Addresses.services(namespace))
+        .run(
+            () ->
+                stream.open(
+                    options, after, state -> NamespaceChecks.requireExists(state, namespace)));
+  }
+
+  /**
+   * Reads a service's instances. An unknown service is empty, because a consumer may start before
+   * its provider.
+   *
+   * @param view distinguishes a subscriber's queries of this service; null for a one-off read,
+   *     which drains do not wait for
+   */
+  public <T> Uni<Versioned<T>> instances(
+      Call call,
+      ServiceKey key,
+      ReadOptions options,
+      @Nullable String view,
+      Function<ServiceView, Observation<T>> render) {
+    Path path = key.path();
+    StateQuery<T> query =
+        state -> {
+          NamespaceChecks.requireExists(state, key.namespace());
+          return render.apply(
+              new ServiceView(state, key.namespace(), key.name(), state.tree().find(path)));
+        };
+    return call.perform(Action.READ, key.address())
+        .run(
+            () ->
+                queries.poll(
+                    call,
+                    options,
+                    WatchPoint.subtree(path),
+                    track(call, path, options, view),
+                    query));
+  }
+
+  private Subscription track(Call call, Path path, ReadOptions options, @Nullable String view) {
+    Long known = options.known().isEmpty() ? null : Collections.min(options.known());
+    return view == null
+        ? Subscription.NONE
+        : subscribers.follow(path, call.caller().client(), Kind.POLL, view, known);
+  }
+
+  /** Streams changes to a tracked subscriber. An instance that stops matching counts as deleted. */
+  public Uni<Versioned<ChangeStream>> watchInstances(
+      Call call,
+      ServiceKey key,
+      Selection selection,
+      ReadOptions options,
+      long after,
+      String view,
+      Function<InstanceView, Object> render) {
+    var point = new WatchPoint(Scope.CHILDREN, key.path());
+    var stream =
+        new ChangeStream(queries, call, point, event -> instanceEvent(event, selection, render));
+    Long known = after < 0 ? null : after;
+    return call.perform(Action.READ, key.address())
+        .run(
+            () ->
+                stream
+                    .trackedBy(
+                        subscribers.follow(
+                            point.path(), call.caller().client(), Kind.STREAM, view, known))
+                    .open(
+                        options,
+                        after,
+                        state -> NamespaceChecks.requireExists(state, key.namespace())));
+  }
+
+  public Uni<Versioned<RegisteredInstance>> instance(
+      Call call, InstanceKey key, ReadOptions options) {
+    Path path = key.path();
+    StateQuery<RegisteredInstance> query =
+        state -> {
+          NamespaceChecks.requireExists(state, key.namespace());
+          Node node = state.tree().find(path);
+          if (node == null) {
+            return Observation.absent(() -> unknownInstance(key));
+          }
+          return Observation.of(
+              node.stat().modifiedRevision(),
+              () -> {
+                call.reauthorize(); // Masking must use the permissions as they are after a wait.
+                return new RegisteredInstance(
+                    InstanceView.asRegistered(state, key.id(), node),
+                    InstanceMasking.visibleData(call, path, node),
+                    InstanceMasking.applies(path, node));
+              });
+        };
+    return call.perform(Action.READ, ServiceKey.addressOf(key))
+        .run(() -> queries.poll(call, options, WatchPoint.node(path), query));
+  }
+
+  static ServiceException unknownInstance(InstanceKey key) {
+    return new ServiceException(
+        ErrorCode.UNKNOWN_INSTANCE,
+        "Service '" + key.service() + "' has no instance '" + key.id() + "'.");
+  }
+
+  private static @Nullable StreamEvent serviceEvent(Event event) {
+    boolean created = event.type() == Event.Type.CREATED;
+    if (event.path().depth() != InstanceKey.SERVICE_DEPTH
+        || (!created && event.type() != Event.Type.DELETED)) {
+      return null;
+    }
+    return new StreamEvent(
+        created ? "created" : "deleted",
+        Map.of("name", event.path().name(), "revision", event.revision()));
+  }
+
+  private @Nullable StreamEvent instanceEvent(
+      Event event, Selection selection, Function<InstanceView, Object> render) {
+    if (event.path().depth() != InstanceKey.SERVICE_DEPTH + 1) {
+      return null;
+    }
+    String id = event.path().name();
+    if (!InstanceKey.isId(id)) {
+      return new StreamEvent("service", Map.of("revision", event.revision()));
+    }
+    if (event.type() == Event.Type.DELETED || !selection.fits(id, event.node())) {
+      return new StreamEvent("deleted", Map.of("id", id, "revision", event.revision()));
+    }
+    // The current rules may be newer than the event. If so, a "service" event follows.
+    var settings = ServiceSettings.of(ledger.local().tree().find(event.path().parent()));
+    return new StreamEvent(
+        event.type() == Event.Type.CREATED ? "created" : "changed",
+        render.apply(InstanceView.ofEvent(id, event.node(), settings)));
+  }
+}

@@ -1,0 +1,35 @@
+package dev.muster.service.discovery;
+
+import dev.muster.core.Node;
+import dev.muster.core.State;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import org.jspecify.annotations.Nullable;
+
+/** An immutable part of the catalog. It decodes lazily, so adapters can cache their encodings. */
+public abstract sealed class CatalogView permits ServiceView, ServiceSet {
+  private static final Object EMPTY = new Object();
+
+  final State state;
+  final @Nullable Node node;
+
+  CatalogView(State state, @Nullable Node node) {
+    this.state = state;
+    this.node = node;
+  }
+
+  /** Returns the revision of the latest change to anything in this view. */
+  public long version() {
+    return node == null ? Versioned.ABSENT : node.stat().subtreeRevision();
+  }
+
+  /** Returns an object that stays the same ({@code ==}) until the content changes. */
+  public Object identity() {
+    return node == null ? EMPTY : node;
+  }
+
+  /** Returns whether decoding all of the content is too slow for an event loop. */
+  public boolean isLarge() {
+    return node != null && node.subtreeBytes() > Workers.INLINE_BYTES_MAX;
+  }
+}

@@ -1,0 +1,156 @@
+package dev.muster.service.discovery;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.muster.core.State;
+import dev.muster.discovery.Draining;
+import dev.muster.discovery.Draining.Drain;
+import dev.muster.discovery.InstanceKey;
+import dev.muster.ledger.Ledger;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.Versioned;
+import dev.muster.service.discovery.SubscriberService.Subscriber;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.WaitingCalls;
+import dev.muster.subscriber.ClusterSubscribers;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** Takes instances out of traffic, and checks that no subscriber still uses them. */
+@Singleton
+public class DrainService {
+  private final Ledger ledger;
+  private final Draining draining;
+  private final ClusterSubscribers subscribers;
+  private final BlockingQueries queries;
+  private final WaitingCalls waiting;
+
+  DrainService(
+      Ledger ledger,
+      Draining draining,
+      ClusterSubscribers subscribers,
+      BlockingQueries queries,
+      WaitingCalls waiting) {
+    this.ledger = ledger;
+    this.draining = draining;
+    this.subscribers = subscribers;
+    this.queries = queries;
+    this.waiting = waiting;
+  }
+
+  @Schema(requiredProperties = {"id", "draining", "revision"})
+  public record DrainStatus(
+      String id,
+      boolean draining,
+      @Nullable Long drainingSinceMillis,
+      long revision,
+      @JsonUnwrapped @Nullable DrainProgress progress) {}
+
+  public record DrainProgress(
+      boolean drained,
+      List<Subscriber> unconfirmed,
+      long unconfirmedTotal,
+      long notKept,
+      List<String> silentNodes) {
+    static DrainProgress of(ClusterSubscribers.Result result) {
+      return new DrainProgress(
+          result.isProven(),
+          result.unconfirmed().stream().map(Subscriber::of).toList(),
+          result.unconfirmedTotal(),
+          result.notKept(),
+          List.copyOf(result.silentNodes()));
+    }
+  }
+
+  /** Starts a drain, and waits until every subscriber has confirmed it or the timeout passes. */
+  public Uni<Versioned<DrainStatus>> drain(Call call, InstanceKey key, Duration timeout) {
+    return call.perform(Action.DRAIN_PUT, ServiceKey.addressOf(key))
+        .run(() -> drainAndWait(call, key, timeout));
+  }
+
+  public Uni<Versioned<DrainStatus>> get(Call call, InstanceKey key, ReadOptions options) {
+    return call.perform(Action.READ, ServiceKey.addressOf(key))
+        .run(() -> queries.state(call, options).flatMap(state -> current(state, key)));
+  }
+
+  public Uni<Versioned<DrainStatus>> cancel(Call call, InstanceKey key) {
+    return call.perform(Action.DRAIN_DELETE, ServiceKey.addressOf(key))
+        .submit(() -> draining.end(key), drain -> status(drain, null));
+  }
+
+  private Uni<Versioned<DrainStatus>> drainAndWait(Call call, InstanceKey key, Duration timeout) {
+    AtomicBoolean stopped = new AtomicBoolean();
+    Uni<Versioned<DrainStatus>> result =
+        Uni.createFrom()
+            .completionStage(() -> draining.begin(key))
+            .flatMap(
+                drain ->
+                    progress(drain, timeout, stopped::get)
+                        .flatMap(progress -> verified(drain, progress)));
+    if (timeout.isZero()) {
+      return result;
+    }
+    WaitingCalls.Ticket ticket = waiting.enter(call);
+    ticket.whenDraining(() -> stopped.set(true));
+    return result
+        .invoke(() -> call.markWaited(timeout))
+        .onTermination()
+        .invoke(
+            () -> {
+              stopped.set(true);
+              ticket.release();
+            });
+  }
+
+  private Uni<Versioned<DrainStatus>> current(State state, InstanceKey key) {
+    NamespaceChecks.requireExists(state, key.namespace());
+    Drain drain = find(state, key);
+    return drain.sinceMillis() == null
+        ? Uni.createFrom().item(status(drain, null))
+        : progress(drain, Duration.ZERO, () -> false).map(progress -> status(drain, progress));
+  }
+
+  private Uni<DrainProgress> progress(Drain drain, Duration timeout, BooleanSupplier stopped) {
+    var claim =
+        new ClusterSubscribers.Claim(
+            drain.key().servicePath(), drain.createdRevision(), drain.revision());
+    BooleanSupplier abandoned = () -> stopped.getAsBoolean() || !drain.stands(ledger.local());
+    return Uni.createFrom()
+        .completionStage(() -> subscribers.prove(claim, timeout.toMillis(), abandoned))
+        .map(DrainProgress::of);
+  }
+
+  /** Discards the progress if a linearizable read shows that the drain was cancelled meanwhile. */
+  private Uni<Versioned<DrainStatus>> verified(Drain drain, DrainProgress progress) {
+    return Uni.createFrom()
+        .completionStage(ledger::fresh)
+        .map(
+            state ->
+                drain.stands(state)
+                    ? status(drain, progress)
+                    : status(find(state, drain.key()), null));
+  }
+
+  private static Drain find(State state, InstanceKey key) {
+    Drain drain = Draining.find(state, key);
+    if (drain == null) {
+      throw CatalogService.unknownInstance(key).at(state);
+    }
+    return drain;
+  }
+
+  private Versioned<DrainStatus> status(Drain drain, @Nullable DrainProgress progress) {
+    Long since = drain.sinceMillis();
+    return Versioned.at(
+        ledger.local().revision(),
+        new DrainStatus(drain.key().id(), since != null, since, drain.revision(), progress));
+  }
+}

@@ -1,0 +1,83 @@
+package dev.muster.service.discovery;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.muster.access.Address;
+import dev.muster.core.State;
+import dev.muster.discovery.Protection;
+import dev.muster.discovery.Protections;
+import dev.muster.discovery.Zones;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.Cursor;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.ReadOptions;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Reports the health of zones, and ends the mass-failure protection of zones and services. */
+@Singleton
+public class ProtectionService {
+  private static final Address ZONES = Address.of("zones");
+
+  private final Zones zones;
+  private final Protections protections;
+  private final BlockingQueries queries;
+
+  ProtectionService(Zones zones, Protections protections, BlockingQueries queries) {
+    this.zones = zones;
+    this.protections = protections;
+    this.queries = queries;
+  }
+
+  public record Zone(
+      String zone,
+      int instances,
+      int serving,
+      int kept,
+      @JsonProperty("protected") @Nullable Protection protection) {}
+
+  public record ZonePage(List<Zone> zones, @Nullable String next) {}
+
+  public record ZoneProtectionEnded(String zone, long revision) {}
+
+  public record ServiceProtectionEnded(String service, long revision) {}
+
+  public Uni<Versioned<ZonePage>> listZones(Call call, Cursor cursor, ReadOptions options) {
+    return call.perform(Action.READ, ZONES)
+        .run(
+            () ->
+                queries
+                    .state(call, options)
+                    .flatMap(state -> Workers.run(true, () -> page(state, cursor))));
+  }
+
+  public Uni<Versioned<ZoneProtectionEnded>> endForZone(Call call, String zone) {
+    return call.perform(Action.ZONE_PROTECTION_DELETE, ZONES)
+        .submit(
+            () -> protections.endOfZone(zone),
+            revision -> Versioned.at(revision, new ZoneProtectionEnded(zone, revision)));
+  }
+
+  public Uni<Versioned<ServiceProtectionEnded>> endForService(Call call, ServiceKey key) {
+    return call.perform(Action.PROTECTION_DELETE, key.address())
+        .submit(
+            () -> protections.endOfService(key.namespace(), key.name()),
+            revision -> Versioned.at(revision, new ServiceProtectionEnded(key.name(), revision)));
+  }
+
+  private Versioned<ZonePage> page(State state, Cursor cursor) {
+    NavigableMap<String, Zones.Zone> all = new TreeMap<>();
+    zones.list(state).forEach(zone -> all.put(zone.name(), zone));
+    return Versioned.at(state.revision(), cursor.page(all, ProtectionService::zone, ZonePage::new));
+  }
+
+  private static Zone zone(String name, Zones.Zone zone) {
+    return new Zone(name, zone.instances(), zone.serving(), zone.kept(), zone.protection());
+  }
+}

@@ -1,0 +1,61 @@
+package dev.muster.service.discovery;
+
+import dev.muster.config.Namespaces;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.ledger.Ledger;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Reads this node's catalog without authorization, rate limits or audit. It is only for DNS, which
+ * has no credentials. Other adapters use {@link CatalogService}.
+ */
+public final class PublicCatalog {
+  private final Ledger ledger;
+
+  public PublicCatalog(Ledger ledger) {
+    this.ledger = ledger;
+  }
+
+  /** Completes when this node has applied every acknowledged write. Fails without a quorum. */
+  public CompletableFuture<Void> catchUp() {
+    return ledger.fresh().thenAccept(state -> {});
+  }
+
+  public Snapshot snapshot() {
+    return new Snapshot(ledger.local());
+  }
+
+  /** The catalog at one revision. Names are sorted. */
+  public static final class Snapshot {
+    private final State state;
+
+    private Snapshot(State state) {
+      this.state = state;
+    }
+
+    public long revision() {
+      return state.revision();
+    }
+
+    public Set<String> namespaces() {
+      return children(Namespaces.ALL);
+    }
+
+    public Set<String> services(String namespace) {
+      return children(Namespaces.services(namespace));
+    }
+
+    public ServiceView service(String namespace, String name) {
+      return new ServiceView(
+          state, namespace, name, state.tree().find(Namespaces.services(namespace).child(name)));
+    }
+
+    private Set<String> children(Path path) {
+      Node node = state.tree().find(path);
+      return node == null ? Set.of() : node.children().keySet();
+    }
+  }
+}

@@ -1,0 +1,203 @@
+package dev.muster.service.discovery;
+
+import dev.muster.core.Limits;
+import dev.muster.discovery.Discovery;
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.LeaseReports;
+import dev.muster.discovery.Registration;
+import dev.muster.discovery.check.CheckHeaders;
+import dev.muster.ledger.Ledger;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.Errors;
+import dev.muster.service.Seconds;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.session.KeepAlive;
+import dev.muster.service.watch.WaitingCalls;
+import dev.muster.session.SessionId;
+import dev.muster.session.Sessions;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** Registers, renews and deregisters instances. */
+@Singleton
+public class RegistrationService {
+  private final Ledger ledger;
+  private final Discovery discovery;
+  private final LeaseReports reports;
+  private final Sessions sessions;
+  private final WaitingCalls waiting;
+
+  RegistrationService(
+      Ledger ledger,
+      Discovery discovery,
+      LeaseReports reports,
+      Sessions sessions,
+      WaitingCalls waiting) {
+    this.ledger = ledger;
+    this.discovery = discovery;
+    this.reports = reports;
+    this.sessions = sessions;
+    this.waiting = waiting;
+  }
+
+  public record InstanceRegistered(
+      String id, long revision, @Nullable String session, @Nullable Number ttlSeconds) {}
+
+  public record LeaseRenewed(
+      String id,
+      String session,
+      Number ttlSeconds,
+      @Schema(description = "How long flap damping still delays a reported recovery")
+          @Nullable Long heldBackSeconds) {}
+
+  public record InstanceRemoved(String id, long revision) {}
+
+  /** One entry of a bulk request. */
+  public sealed interface BulkEntry {
+    String service();
+
+    String id();
+
+    record Register(String service, String id, Registration registration) implements BulkEntry {}
+
+    record Renew(String service, String id, LeaseReports.@Nullable Told health)
+        implements BulkEntry {}
+
+    record Deregister(String service, String id) implements BulkEntry {}
+  }
+
+  /** The result of one entry. If it has an error, nothing else is set. */
+  public record BulkOutcome(
+      boolean created,
+      @Nullable Long revision,
+      @Nullable String session,
+      @Nullable Long heldBackSeconds,
+      @Nullable ServiceException error) {}
+
+  /** Registers an instance. Repeating a registration only renews its lease. */
+  public Uni<Versioned<InstanceRegistered>> register(
+      Call call, InstanceKey key, Registration registration) {
+    return call.perform(Action.INSTANCE_PUT, ServiceKey.addressOf(key))
+        .submit(() -> store(key, registration), Function.identity());
+  }
+
+  /** Renews a lease, and records the health that the instance reports, if any. */
+  public Uni<Versioned<LeaseRenewed>> renew(
+      Call call, InstanceKey key, LeaseReports.@Nullable Told health) {
+    return call.perform(Action.INSTANCE_PUT, ServiceKey.addressOf(key))
+        .submit(() -> heartbeat(key, health), Function.identity());
+  }
+
+  /** Renews a lease, and returns a handle that keeps renewing it for an open connection. */
+  public Uni<Versioned<KeepAlive>> keepAlive(Call call, InstanceKey key) {
+    return call.perform(Action.LEASE_STREAM, ServiceKey.addressOf(key))
+        .submit(
+            () -> discovery.renew(key),
+            lease ->
+                Versioned.at(
+                    ledger.local().revision(),
+                    new KeepAlive(
+                        ledger, sessions, waiting, call, lease.session(), lease.ttlMillis())));
+  }
+
+  public Uni<Versioned<InstanceRemoved>> deregister(
+      Call call, InstanceKey key, @Nullable Long expectedVersion) {
+    return call.perform(Action.INSTANCE_DELETE, ServiceKey.addressOf(key))
+        .submit(
+            () -> discovery.deregister(key, expectedVersion),
+            removed ->
+                Versioned.at(
+                    removed.revision(), new InstanceRemoved(key.id(), removed.revision())));
+  }
+
+  /** Runs entries concurrently. They fail independently, also if their supplier throws. */
+  public Uni<Versioned<List<BulkOutcome>>> bulk(
+      Call call, String namespace, List<? extends Supplier<BulkEntry>> entries) {
+    InstanceKey.namespacePath(namespace); // An invalid name fails the whole request.
+    Limits.between("bulk.instances", entries.size(), 1, DiscoveryLimits.BULK_MAX, "instances");
+    return call.perform(Action.INSTANCE_PUT, Addresses.services(namespace))
+        .submit(
+            () -> {
+              var results = entries.stream().map(entry -> attempt(namespace, entry)).toList();
+              return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
+                  .thenApply(done -> results.stream().map(CompletableFuture::join).toList());
+            },
+            outcomes -> Versioned.at(ledger.local().revision(), outcomes));
+  }
+
+  private CompletableFuture<BulkOutcome> attempt(String namespace, Supplier<BulkEntry> entry) {
+    return CompletableFuture.completedFuture(entry)
+        .thenCompose(decode -> apply(namespace, decode.get()))
+        .exceptionally(failure -> new BulkOutcome(false, null, null, null, Errors.of(failure)));
+  }
+
+  private CompletableFuture<BulkOutcome> apply(String namespace, BulkEntry entry) {
+    var key = new InstanceKey(namespace, entry.service(), entry.id());
+    if (entry instanceof BulkEntry.Register register) {
+      return store(key, register.registration)
+          .thenApply(
+              done ->
+                  new BulkOutcome(done.created(), done.version(), done.get().session, null, null));
+    }
+    if (entry instanceof BulkEntry.Renew renew) {
+      return heartbeat(key, renew.health)
+          .thenApply(
+              done ->
+                  new BulkOutcome(
+                      false, done.version(), done.get().session, done.get().heldBackSeconds, null));
+    }
+    return discovery
+        .deregister(key, null)
+        .thenApply(done -> new BulkOutcome(false, done.revision(), null, null, null));
+  }
+
+  private CompletableFuture<Versioned<InstanceRegistered>> store(
+      InstanceKey key, Registration registration) {
+    CheckHeaders.requireUnmasked(registration.checks());
+    return discovery.register(key, registration).thenApply(RegistrationService::registered);
+  }
+
+  private static Versioned<InstanceRegistered> registered(Discovery.Registered done) {
+    var value =
+        new InstanceRegistered(
+            done.key().id(),
+            done.modifiedRevision(),
+            done.session() == null ? null : SessionId.format(done.session()),
+            done.ttlMillis() == null ? null : Seconds.ofMillis(done.ttlMillis()));
+    return Versioned.at(done.revision(), value)
+        .withVersion(done.modifiedRevision())
+        .createdIf(done.created());
+  }
+
+  private CompletableFuture<Versioned<LeaseRenewed>> heartbeat(
+      InstanceKey key, LeaseReports.@Nullable Told health) {
+    var renewal = discovery.renew(key);
+    return health == null
+        ? renewal.thenApply(lease -> renewed(lease, 0))
+        : renewal.thenCompose(
+            lease ->
+                reports
+                    .tell(key, health)
+                    .thenApply(report -> renewed(lease, report.heldBackMillis())));
+  }
+
+  private Versioned<LeaseRenewed> renewed(Discovery.Renewed lease, long heldBackMillis) {
+    var value =
+        new LeaseRenewed(
+            lease.key().id(),
+            SessionId.format(lease.session()),
+            Seconds.ofMillis(lease.ttlMillis()),
+            heldBackMillis > 0 ? (heldBackMillis + 999) / 1_000 : null);
+    return Versioned.at(ledger.local().revision(), value).withVersion(lease.modifiedRevision());
+  }
+}

@@ -1,0 +1,25 @@
+package dev.muster.service.discovery;
+
+import dev.muster.access.Address;
+import dev.muster.core.Path;
+import dev.muster.discovery.InstanceKey;
+import dev.muster.service.Addresses;
+
+/** Identifies a service. The names are validated. */
+public record ServiceKey(String namespace, String name) {
+  public ServiceKey {
+    InstanceKey.servicePath(namespace, name);
+  }
+
+  Path path() {
+    return InstanceKey.servicePath(namespace, name);
+  }
+
+  Address address() {
+    return Addresses.service(namespace, name);
+  }
+
+  static Address addressOf(InstanceKey key) {
+    return Addresses.service(key.namespace(), key.service());
+  }
+}

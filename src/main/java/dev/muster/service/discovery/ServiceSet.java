@@ -1,0 +1,132 @@
+package dev.muster.service.discovery;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.muster.config.ConfigLimits;
+import dev.muster.config.Namespaces;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.discovery.InstanceKey;
+import dev.muster.service.Cursor;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.ServiceException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** All services, those of one namespace, or a single service, at one revision. */
+public final class ServiceSet extends CatalogView {
+  private final Path path;
+
+  ServiceSet(State state, Path path) {
+    super(state, state.tree().find(path));
+    this.path = path;
+  }
+
+  /**
+   * Narrows a list of services.
+   *
+   * @param search a case-insensitive substring of the name
+   */
+  public record ServiceFilter(boolean failing, @Nullable String search) {
+    public ServiceFilter {
+      if (search != null
+          && (search.isEmpty() || search.length() > RequestLimits.SEARCH_CHARS_MAX)) {
+        throw ServiceException.invalidParameter(
+            "search", "must be 1 to " + RequestLimits.SEARCH_CHARS_MAX + " characters");
+      }
+      search = search == null ? null : search.toLowerCase(Locale.ROOT);
+    }
+
+    private boolean matches(String name, Node service) {
+      return (search == null || name.toLowerCase(Locale.ROOT).contains(search))
+          && (!failing || ServiceSummary.isFailing(service));
+    }
+  }
+
+  @Schema(requiredProperties = {"namespace", "name", "instances", "passing", "revision"})
+  public record NamespacedService(String namespace, @JsonUnwrapped ServiceSummary summary) {}
+
+  public record AllServicesPage(
+      List<NamespacedService> services,
+      @Schema(description = "The total count before filtering") long total,
+      @Nullable String next) {
+    public ServicePage withoutNamespaces() {
+      return new ServicePage(
+          services.stream().map(NamespacedService::summary).toList(), total, next);
+    }
+  }
+
+  public record ServicePage(
+      List<ServiceSummary> services,
+      @Schema(description = "The total count before filtering") long total,
+      @Nullable String next) {}
+
+  /** Returns the services, sorted by namespace and name. */
+  public List<ServiceView> services() {
+    List<ServiceView> all = new ArrayList<>();
+    byNamespace()
+        .forEach(
+            (namespace, services) ->
+                services.forEach(
+                    (name, service) -> all.add(new ServiceView(state, namespace, name, service))));
+    return all;
+  }
+
+  /**
+   * Returns a page of summaries. The scan is bounded, so even an empty page may have a successor.
+   */
+  public AllServicesPage page(ServiceFilter filter, Cursor cursor) {
+    // Across namespaces, a cursor holds "namespace/name".
+    boolean qualified = path.equals(InstanceKey.SERVICES);
+    String last = cursor.after();
+    int slash = qualified ? last.indexOf('/') : -1;
+    if (qualified && slash < 0 && !last.isEmpty()) {
+      throw Cursor.foreign();
+    }
+    String firstNamespace = qualified ? last.substring(0, Math.max(slash, 0)) : path.segment(1);
+    String afterName = last.substring(slash + 1);
+
+    var namespaces = byNamespace();
+    long total = namespaces.values().stream().mapToLong(Map::size).sum();
+    List<NamespacedService> page = new ArrayList<>();
+    int scanned = 0;
+    for (var namespace : namespaces.tailMap(firstNamespace).entrySet()) {
+      String after = namespace.getKey().equals(firstNamespace) ? afterName : "";
+      for (var service : namespace.getValue().tailMap(after, false).entrySet()) {
+        String name = service.getKey();
+        boolean matches = filter.matches(name, service.getValue());
+        if (scanned++ == ConfigLimits.PAGE_LOOKED_AT_MAX
+            || (matches && page.size() == cursor.limit())) {
+          return new AllServicesPage(page, total, cursor.next(last));
+        }
+        if (matches) {
+          page.add(
+              new NamespacedService(
+                  namespace.getKey(), ServiceSummary.of(name, service.getValue())));
+        }
+        last = qualified ? namespace.getKey() + "/" + name : name;
+      }
+    }
+    return new AllServicesPage(page, total, null);
+  }
+
+  private SortedMap<String, NavigableMap<String, Node>> byNamespace() {
+    SortedMap<String, NavigableMap<String, Node>> all = new TreeMap<>();
+    if (node != null) {
+      switch (path.depth() - InstanceKey.SERVICES.depth()) {
+        case 0 -> node.children().forEach((name, services) -> all.put(name, services.children()));
+        case 1 -> all.put(path.name(), node.children());
+        default -> all.put(path.parent().name(), new TreeMap<>(Map.of(path.name(), node)));
+      }
+    }
+    all.keySet().removeIf(name -> !Namespaces.exists(state, name));
+    return all;
+  }
+}

@@ -1,0 +1,66 @@
+package dev.muster.service.discovery;
+
+import dev.muster.core.Node;
+import dev.muster.core.State;
+import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.Protection;
+import dev.muster.discovery.Selection;
+import dev.muster.discovery.ServiceSettings;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A service's instances at one revision. A service that does not exist has none. */
+public final class ServiceView extends CatalogView {
+  private final String namespace;
+  private final String name;
+
+  ServiceView(State state, String namespace, String name, @Nullable Node node) {
+    super(state, node);
+    this.namespace = namespace;
+    this.name = name;
+  }
+
+  public String namespace() {
+    return namespace;
+  }
+
+  public String name() {
+    return name;
+  }
+
+  public int size() {
+    return node == null ? 0 : InstanceKey.count(node);
+  }
+
+  /** Returns the ids of all instances, in order. */
+  public Set<String> ids() {
+    return node == null ? Set.of() : InstanceKey.instances(node).keySet();
+  }
+
+  /** Returns the mass-failure protection that is in effect, if any. */
+  public @Nullable Protection protection() {
+    return node == null ? null : Protection.of(node);
+  }
+
+  /** Returns the matching instances, nearest first and then by id, with weight rules applied. */
+  public Stream<InstanceView> select(Selection selection) {
+    return select(selection, "");
+  }
+
+  /** Continues a selection after an {@link InstanceView#position}. */
+  public Stream<InstanceView> select(Selection selection, String after) {
+    if (node == null) {
+      return Stream.empty();
+    }
+    if (selection.isPlain() && ServiceSettings.of(node).weights().isEmpty()) {
+      // Nothing has to be decoded or sorted.
+      return InstanceKey.instances(node, after).entrySet().stream()
+          .filter(child -> selection.fits(child.getKey(), child.getValue()))
+          .map(child -> InstanceView.asRegistered(state, child.getKey(), child.getValue()));
+    }
+    return selection.from(node).stream()
+        .map(picked -> InstanceView.selected(state, picked, selection.near() != null))
+        .filter(instance -> instance.position().compareTo(after) > 0);
+  }
+}

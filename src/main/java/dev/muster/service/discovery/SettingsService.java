@@ -1,0 +1,105 @@
+package dev.muster.service.discovery;
+
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.discovery.ServiceSettings;
+import dev.muster.discovery.ServiceSettings.WeightRule;
+import dev.muster.discovery.Services;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.StateQuery;
+import dev.muster.service.watch.WatchPoint;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and changes the settings of services. An expected version of 0 requires that none exist.
+ */
+@Singleton
+public class SettingsService {
+  private final Services services;
+  private final BlockingQueries queries;
+
+  SettingsService(Services services, BlockingQueries queries) {
+    this.services = services;
+    this.queries = queries;
+  }
+
+  public record ServiceReset(String name, long revision) {}
+
+  /** Returns the settings, or the defaults at version 0 if the service only has instances. */
+  public Uni<Versioned<ServiceSettings>> get(Call call, ServiceKey key, ReadOptions options) {
+    Path path = key.path();
+    StateQuery<ServiceSettings> query =
+        state -> {
+          NamespaceChecks.requireExists(state, key.namespace());
+          Node service = state.tree().find(path);
+          if (service == null) {
+            return Observation.absent(() -> unknown(key));
+          }
+          Node stored = ServiceSettings.node(service);
+          return Observation.of(
+              stored == null ? Versioned.ABSENT : stored.stat().modifiedRevision(),
+              () -> ServiceSettings.of(service));
+        };
+    return call.perform(Action.READ, key.address())
+        .run(() -> queries.poll(call, options, WatchPoint.subtree(path), query));
+  }
+
+  public Uni<Versioned<ServiceSettings>> put(
+      Call call, ServiceKey key, ServiceSettings settings, @Nullable Long expectedVersion) {
+    return call.perform(Action.SERVICE_PUT, key.address())
+        .submit(
+            () ->
+                fenced(call).change(key.namespace(), key.name(), expectedVersion, old -> settings),
+            written -> versioned(written).createdIf(written.created()));
+  }
+
+  /** Replaces the weight rules and keeps the other settings. */
+  public Uni<Versioned<ServiceSettings>> putWeights(
+      Call call, ServiceKey key, List<WeightRule> rules, @Nullable Long expectedVersion) {
+    return call.perform(Action.WEIGHTS_PUT, key.address())
+        .submit(
+            () ->
+                fenced(call)
+                    .change(
+                        key.namespace(),
+                        key.name(),
+                        expectedVersion,
+                        old -> old.withWeights(rules)),
+            SettingsService::versioned);
+  }
+
+  public Uni<Versioned<ServiceReset>> reset(
+      Call call, ServiceKey key, @Nullable Long expectedVersion) {
+    return call.perform(Action.SERVICE_DELETE, key.address())
+        .submit(
+            () -> fenced(call).reset(key.namespace(), key.name(), expectedVersion),
+            revision -> Versioned.at(revision, new ServiceReset(key.name(), revision)));
+  }
+
+  private Services fenced(Call call) {
+    return call.fenced(services, services::over);
+  }
+
+  private static Versioned<ServiceSettings> versioned(Services.Written written) {
+    return Versioned.at(written.revision(), written.settings())
+        .withVersion(written.modifiedRevision());
+  }
+
+  private static ServiceException unknown(ServiceKey key) {
+    return new ServiceException(
+        ErrorCode.UNKNOWN_SERVICE,
+        "Service '%s' of namespace '%s' has no instances or settings."
+            .formatted(key.name(), key.namespace()));
+  }
+}

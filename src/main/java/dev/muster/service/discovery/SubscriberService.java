@@ -1,0 +1,125 @@
+package dev.muster.service.discovery;
+
+import dev.muster.core.Path;
+import dev.muster.ledger.Ledger;
+import dev.muster.ledger.UnavailableException;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.subscriber.ClientIdentity;
+import dev.muster.subscriber.ClusterSubscribers;
+import dev.muster.subscriber.Standing;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** Lists a service's subscribers on all nodes, and records the revisions that they confirm. */
+@Singleton
+public class SubscriberService {
+  private final Ledger ledger;
+  private final ClusterSubscribers subscribers;
+
+  SubscriberService(Ledger ledger, ClusterSubscribers subscribers) {
+    this.ledger = ledger;
+    this.subscribers = subscribers;
+  }
+
+  public record Subscriber(
+      @Nullable String client,
+      @Schema(enumeration = {"poll", "stream"}) String kind,
+      String address,
+      String userAgent,
+      String query,
+      String node,
+      @Nullable Long confirmed,
+      @Nullable Long told,
+      boolean connected,
+      long heardSecondsAgo) {
+    static Subscriber of(Standing status) {
+      ClientIdentity client = status.identity();
+      return new Subscriber(
+          client.client(),
+          status.kind().text(),
+          client.address(),
+          client.agent(),
+          status.query(),
+          status.node(),
+          status.confirmed() < 0 ? null : status.confirmed(),
+          status.told() < 0 ? null : status.told(),
+          status.connected(),
+          status.heardMillisAgo() / 1_000);
+    }
+  }
+
+  public record SubscriberList(
+      String service,
+      List<Subscriber> subscribers,
+      long total,
+      long notKept,
+      List<String> silentNodes) {}
+
+  public record Confirmed(String client, long confirmed) {}
+
+  public Uni<Versioned<SubscriberList>> list(Call call, ServiceKey key, int limit) {
+    return call.perform(Action.READ, key.address())
+        .submit(
+            () -> subscribers.list(path(key), limit),
+            found ->
+                Versioned.at(
+                    ledger.local().revision(),
+                    new SubscriberList(
+                        key.name(),
+                        found.some().stream().map(Subscriber::of).toList(),
+                        found.total(),
+                        found.notKept(),
+                        List.copyOf(found.silentNodes()))));
+  }
+
+  /** Records that a client has applied a revision to all its views of the service. */
+  public Uni<Versioned<Confirmed>> confirm(
+      Call call, ServiceKey key, String client, long revision) {
+    if (!ClientIdentity.isName(client)) {
+      throw new ServiceException(
+              ErrorCode.INVALID_NAME, "A client name must be " + ClientIdentity.NAME_RULE + ".")
+          .with("field", "client");
+    }
+    if (revision < 0) {
+      throw ServiceException.invalidField("revision", "must be a non-negative integer");
+    }
+    return call.perform(Action.SUBSCRIBER_PUT, key.address())
+        .submit(
+            () -> subscribers.confirm(path(key), client, revision),
+            outcome -> confirmed(client, revision, outcome));
+  }
+
+  private Versioned<Confirmed> confirmed(
+      String client, long revision, ClusterSubscribers.Confirmation outcome) {
+    long latest = ledger.local().revision();
+    return switch (outcome) {
+      case DONE -> Versioned.at(latest, new Confirmed(client, revision));
+      case AHEAD ->
+          throw ServiceException.invalidField(
+              "revision", "must be a revision that the client received. The latest is " + latest);
+      case UNSURE ->
+          throw new UnavailableException(
+              UnavailableException.Outcome.UNKNOWN,
+              "Client '%s' was not found, but some nodes did not respond in time. Try again."
+                  .formatted(client));
+      case UNKNOWN ->
+          throw new ServiceException(
+              ErrorCode.UNKNOWN_SUBSCRIBER,
+              "Client '%s' is not subscribed. Send Muster-Client when opening the stream."
+                  .formatted(client));
+    };
+  }
+
+  private Path path(ServiceKey key) {
+    NamespaceChecks.requireExists(ledger.local(), key.namespace());
+    return key.path();
+  }
+}

@@ -1,0 +1,77 @@
+package dev.muster.service.session;
+
+import dev.muster.ledger.Ledger;
+import dev.muster.ledger.UnavailableException;
+import dev.muster.service.Call;
+import dev.muster.service.watch.WaitingCalls;
+import dev.muster.session.SessionId;
+import dev.muster.session.Sessions;
+import io.smallrye.mutiny.Uni;
+import org.jboss.logging.Logger;
+
+/** Lets an adapter renew a session for as long as an authorized client stays connected. */
+public final class KeepAlive {
+  private static final Logger LOG = Logger.getLogger(KeepAlive.class);
+
+  private final Ledger ledger;
+  private final Sessions sessions;
+  private final WaitingCalls waiting;
+  private final Call call;
+  private final long session;
+  private final long ttlMillis;
+
+  /** Fails if the caller has too many waiting calls. */
+  public KeepAlive(
+      Ledger ledger,
+      Sessions sessions,
+      WaitingCalls waiting,
+      Call call,
+      long session,
+      long ttlMillis) {
+    waiting.checkCapacity(call);
+    this.ledger = ledger;
+    this.sessions = sessions;
+    this.waiting = waiting;
+    this.call = call;
+    this.session = session;
+    this.ttlMillis = ttlMillis;
+  }
+
+  public String sessionId() {
+    return SessionId.format(session);
+  }
+
+  public long ttlMillis() {
+    return ttlMillis;
+  }
+
+  public WaitingCalls.Ticket enter() {
+    return waiting.enter(call);
+  }
+
+  public boolean hasEnded() {
+    return !ledger.local().sessions().containsKey(session);
+  }
+
+  /** Returns false if there is no leader. The next leader gives every session a full TTL. */
+  public boolean renew() {
+    try {
+      sessions.heard(session);
+      return true;
+    } catch (UnavailableException noLeader) {
+      return false;
+    }
+  }
+
+  /** Ends the session, unless the disconnect may be due to this node shutting down. */
+  public void endAfterDisconnect() {
+    if (!waiting.isDraining()) {
+      Uni.createFrom()
+          .completionStage(sessions.end(session))
+          .subscribe()
+          .with(
+              closed -> {},
+              failure -> LOG.debug("Could not end a session; it will expire", failure));
+    }
+  }
+}
