@@ -139,7 +139,7 @@ class ClusterMembersTest {
 
     @Override
     public Backup backup() {
-      throw new AssertionError("members have nothing to do with the backup trail");
+      throw new AssertionError("members have nothing to do with backups");
     }
 
     @Override
