@@ -2,6 +2,7 @@ package dev.muster.backup;
 
 import dev.muster.codec.Version;
 import dev.muster.config.Namespaces;
+import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.DataKeys;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
@@ -68,7 +69,8 @@ public record Backup(String version, Instant createdAt, @Nullable Part part, Sta
           "The backup only has the items with the prefix '" + part.prefix() + "'.");
     }
     Path items = Namespaces.CONFIG.child(namespace);
-    List<Path> subtrees = List.of(Namespaces.ALL.child(namespace), DataKeys.of(namespace));
+    List<Path> subtrees =
+        List.of(Namespaces.ALL.child(namespace), DataKeys.of(namespace), Schemas.of(namespace));
     Node root =
         filter(
             Path.ROOT,

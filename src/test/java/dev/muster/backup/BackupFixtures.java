@@ -1,38 +1,55 @@
 package dev.muster.backup;
 
 import dev.muster.core.Bytes;
-import org.pcollections.TreePMap;
-import dev.muster.core.Command;
-import java.time.Instant;
-import java.util.List;
-import dev.muster.core.Life;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import dev.muster.core.Change;
+import dev.muster.core.Command;
 import dev.muster.core.Entry;
+import dev.muster.core.Life;
 import dev.muster.core.Path;
 import dev.muster.core.State;
+import java.time.Instant;
+import java.util.List;
+import org.pcollections.TreePMap;
 
 /** The content of the golden backup. */
 final class BackupFixtures {
   static final Instant TAKEN = Instant.parse("2025-01-01T00:00:00Z");
   static final Path ITEM = Path.of("/config/shop/web/a.txt");
   static final Path LOCK = Path.of("/lock");
-  static final State STATE = State.EMPTY.apply(1, new Entry(TAKEN.toEpochMilli(), "n1", 1, 1, List.of(
-      put(Path.of("/muster/namespaces/shop"), ""), put(ITEM, "saved"),
-      put(Path.of("/config/shop/b.txt"), "b"), put(Path.of("/config/shop2/c.txt"), "c"),
-      new Command.OpenSession(7, 10_000, "owner", Bytes.utf8("secret")),
-      new Command.Transact(List.of(), List.of(new Change.Create(LOCK, Bytes.EMPTY, TreePMap.empty(), new Life.Ephemeral(7), false)))))).state();
+  static final State STATE =
+      State.EMPTY
+          .apply(
+              1,
+              new Entry(
+                  TAKEN.toEpochMilli(),
+                  "n1",
+                  1,
+                  1,
+                  List.of(
+                      put(Path.of("/muster/namespaces/shop"), ""),
+                      put(ITEM, "saved"),
+                      put(Path.of("/config/shop/b.txt"), "b"),
+                      put(Path.of("/config/shop2/c.txt"), "c"),
+                      new Command.OpenSession(7, 10_000, "owner", Bytes.utf8("secret")),
+                      new Command.Transact(
+                          List.of(),
+                          List.of(
+                              new Change.Create(
+                                  LOCK,
+                                  Bytes.EMPTY,
+                                  TreePMap.empty(),
+                                  new Life.Ephemeral(7),
+                                  false))))))
+          .state();
   static final Backup BACKUP = Backup.of(STATE, TAKEN);
 
   private BackupFixtures() {}
 
   static Command put(Path path, String value) {
-    return new Command.Transact(List.of(), List.of(new Change.Ensure(path.parent(), Life.persistent()), new Change.Put(path, Bytes.utf8(value), TreePMap.empty())));
+    return new Command.Transact(
+        List.of(),
+        List.of(
+            new Change.Ensure(path.parent(), Life.persistent()),
+            new Change.Put(path, Bytes.utf8(value), TreePMap.empty())));
   }
 }

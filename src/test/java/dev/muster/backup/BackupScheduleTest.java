@@ -1,42 +1,44 @@
 package dev.muster.backup;
 
-import org.junit.jupiter.api.Test;
-import dev.muster.ledger.UnavailableException;
-import java.nio.file.Files;
-import org.junit.jupiter.api.io.TempDir;
-import java.time.Instant;
-import java.time.Duration;
-import java.io.IOException;
-import java.util.Set;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static dev.muster.backup.BackupFixtures.TAKEN;
-import static dev.muster.backup.BackupFixtures.ITEM;
-import static dev.muster.backup.BackupFixtures.LOCK;
 import static dev.muster.backup.BackupFixtures.STATE;
-import static dev.muster.backup.BackupFixtures.BACKUP;
-import static dev.muster.backup.BackupFixtures.put;
+import static dev.muster.backup.BackupFixtures.TAKEN;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.muster.ledger.UnavailableException;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 class BackupScheduleTest {
   @TempDir Path directory;
   private Instant now = TAKEN;
   private boolean quorum = true;
 
-  @Test void keepsItsNewestBackupsAcrossRestarts() throws IOException {
+  @Test
+  void keepsItsNewestBackupsAcrossRestarts() throws IOException {
     Files.createFile(directory.resolve("n2-20200101T000000Z.backup"));
     Files.createFile(directory.resolve("n1-20200101T000000Z.backup.123.partial"));
-    for (int minute = 0; minute < 240; minute += 20) { runAt(minute, open(2)); }
-    assertEquals(Set.of("n1-20250101T020000Z.backup", "n1-20250101T030000Z.backup", "n2-20200101T000000Z.backup"), files());
+    for (int minute = 0; minute < 240; minute += 20) {
+      runAt(minute, open(2));
+    }
+    assertEquals(
+        Set.of(
+            "n1-20250101T020000Z.backup",
+            "n1-20250101T030000Z.backup",
+            "n2-20200101T000000Z.backup"),
+        files());
     assertEquals(STATE, BackupFiles.read(directory.resolve("n1-20250101T030000Z.backup")).state());
     assertEquals(TAKEN.plus(Duration.ofHours(3)), open(2).lastSuccess());
   }
 
-  @Test void aFailureDeletesNothingAndIsRetriedAfterAMinute() throws IOException {
+  @Test
+  void aFailureDeletesNothingAndIsRetriedAfterAMinute() throws IOException {
     BackupSchedule schedule = open(1);
     runAt(0, schedule);
     quorum = false;
@@ -50,19 +52,28 @@ class BackupScheduleTest {
     assertEquals(Set.of("n1-20250101T010100Z.backup"), files());
   }
 
-  @Test void aFileFromTheFutureNeitherDelaysNorDisplacesBackups() throws IOException {
+  @Test
+  void aFileFromTheFutureNeitherDelaysNorDisplacesBackups() throws IOException {
     Files.createFile(directory.resolve("n1-20990101T000000Z.backup"));
     runAt(0, open(1));
     assertEquals(Set.of("n1-20250101T000000Z.backup", "n1-20990101T000000Z.backup"), files());
   }
 
-  @Test void rejectsKeepingNothing() { assertThrows(IllegalArgumentException.class, () -> open(0)); }
+  @Test
+  void rejectsKeepingNothing() {
+    assertThrows(IllegalArgumentException.class, () -> open(0));
+  }
 
   private BackupSchedule open(int keep) throws IOException {
-    return new BackupSchedule(new BackupSchedule.Options(directory, "n1", Duration.ofHours(1), keep), () -> {
-      if (!quorum) { throw new UnavailableException(UnavailableException.Outcome.NOT_DONE, "No quorum."); }
-      return STATE;
-    }, () -> now);
+    return new BackupSchedule(
+        new BackupSchedule.Options(directory, "n1", Duration.ofHours(1), keep),
+        () -> {
+          if (!quorum) {
+            throw new UnavailableException(UnavailableException.Outcome.NOT_DONE, "No quorum.");
+          }
+          return STATE;
+        },
+        () -> now);
   }
 
   private void runAt(int minute, BackupSchedule schedule) {
@@ -70,5 +81,7 @@ class BackupScheduleTest {
     schedule.runIfDue();
   }
 
-  private Set<String> files() { return Set.of(directory.toFile().list()); }
+  private Set<String> files() {
+    return Set.of(directory.toFile().list());
+  }
 }

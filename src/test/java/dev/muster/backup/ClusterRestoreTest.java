@@ -1,44 +1,44 @@
 package dev.muster.backup;
 
-import dev.muster.raft.RaftLedger;
-import java.time.Duration;
-import java.util.concurrent.CopyOnWriteArrayList;
-import dev.muster.raft.LoopbackMembers;
-import dev.muster.ledger.LedgerListener;
-import org.junit.jupiter.api.Test;
-import org.jgroups.protocols.raft.Abstention;
-import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
-import dev.muster.raft.RaftConfig;
-import java.nio.file.Files;
-import dev.muster.raft.DataDirectory;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Timeout;
-import java.util.stream.Stream;
-import java.io.IOException;
-import org.junit.jupiter.api.AfterEach;
-import java.util.Map;
-import java.time.Instant;
-import dev.muster.raft.log.LogOptions;
-import java.util.concurrent.ConcurrentHashMap;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static dev.muster.backup.BackupFixtures.TAKEN;
+import static dev.muster.backup.BackupFixtures.BACKUP;
 import static dev.muster.backup.BackupFixtures.ITEM;
 import static dev.muster.backup.BackupFixtures.LOCK;
 import static dev.muster.backup.BackupFixtures.STATE;
-import static dev.muster.backup.BackupFixtures.BACKUP;
+import static dev.muster.backup.BackupFixtures.TAKEN;
 import static dev.muster.backup.BackupFixtures.put;
-import java.nio.file.Path;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.muster.core.State;
+import dev.muster.ledger.LedgerListener;
 import dev.muster.raft.Await;
+import dev.muster.raft.DataDirectory;
+import dev.muster.raft.LoopbackMembers;
+import dev.muster.raft.RaftConfig;
+import dev.muster.raft.RaftLedger;
+import dev.muster.raft.log.LogOptions;
 import dev.muster.watch.Scope;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.jgroups.protocols.raft.Abstention;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Restores members that run in this process, with real logs and sockets. */
 @Timeout(120)
@@ -48,15 +48,20 @@ class ClusterRestoreTest {
   private final List<String> halts = new CopyOnWriteArrayList<>();
   private Map<String, RaftConfig> configs;
 
-  @BeforeEach void configure() { configs = LoopbackMembers.three(directory); }
+  @BeforeEach
+  void configure() {
+    configs = LoopbackMembers.three(directory);
+  }
 
-  @AfterEach void stopAll() {
+  @AfterEach
+  void stopAll() {
     nodes.values().forEach(RaftLedger::close);
     nodes.clear();
     assertEquals(List.of(), halts);
   }
 
-  @Test void theLastRestoreReplacesEmptyMembersAndEarlierRestores() throws Exception {
+  @Test
+  void theLastRestoreReplacesEmptyMembersAndEarlierRestores() throws Exception {
     restore("n2", 1);
     long revision = restore("n3", 2);
     start("n1", "n2", "n3");
@@ -69,7 +74,8 @@ class ClusterRestoreTest {
     }
   }
 
-  @Test void oldAndRestoredMembersDoNotMix() throws Exception {
+  @Test
+  void oldAndRestoredMembersDoNotMix() throws Exception {
     start("n1", "n2", "n3");
     write("n1", "old");
     awaitVoters();
@@ -98,35 +104,46 @@ class ClusterRestoreTest {
     assertEquals(0, nodes.get("n3").local().restoredRevision());
   }
 
-  @Test void copyingAllDirectoriesKeepsTheDataAndLaterRestartsNeedOnlyAMajority() throws Exception {
-start("n1", "n2", "n3");
-write("n1", "before the move");
-awaitVoters();
-for (String name : configs.keySet()) {
-assertEquals(0, new ProcessBuilder("cp", "-a", moveAside(name).toString(), directory.toString()).start().waitFor());
-}
-start("n1", "n2", "n3");
-assertEquals(2, write("n2", "after the move"));
-awaitVoters();
-stopAll();
-start("n2", "n3");
-assertEquals(3, write("n3", "after the restart"));
-}
+  @Test
+  void copyingAllDirectoriesKeepsTheDataAndLaterRestartsNeedOnlyAMajority() throws Exception {
+    start("n1", "n2", "n3");
+    write("n1", "before the move");
+    awaitVoters();
+    for (String name : configs.keySet()) {
+      assertEquals(
+          0,
+          new ProcessBuilder("cp", "-a", moveAside(name).toString(), directory.toString())
+              .start()
+              .waitFor());
+    }
+    start("n1", "n2", "n3");
+    assertEquals(2, write("n2", "after the move"));
+    awaitVoters();
+    stopAll();
+    start("n2", "n3");
+    assertEquals(3, write("n3", "after the restart"));
+  }
 
-@Test void aWatcherOfTheLostHistoryIsNotCurrent() {
+  @Test
+  void aWatcherOfTheLostHistoryIsNotCurrent() {
     State restored = STATE.restoredAt(10, 1_000);
     for (Scope scope : Scope.values()) {
       assertFalse(scope.isCurrent(restored, ITEM, 999));
       assertFalse(scope.isCurrent(restored, ITEM.parent().child("created-later"), 999));
       assertTrue(scope.isCurrent(restored, ITEM, 1_000));
-      assertTrue(scope.isCurrent(restored, ITEM, STATE.tree().find(ITEM).stat().modifiedRevision()));
+      assertTrue(
+          scope.isCurrent(restored, ITEM, STATE.tree().find(ITEM).stat().modifiedRevision()));
     }
   }
 
-  @Test void rejectsAWrongClockAnExtractAndExistingData() throws Exception {
+  @Test
+  void rejectsAWrongClockAnExtractAndExistingData() throws Exception {
     Path data = directory.resolve("data");
-    assertThrows(IOException.class, () -> ClusterRestore.restore(BACKUP, data, TAKEN.minusSeconds(61)));
-    assertThrows(IOException.class, () -> ClusterRestore.restore(BACKUP, data, Instant.parse("2256-01-01T00:00:00Z")));
+    assertThrows(
+        IOException.class, () -> ClusterRestore.restore(BACKUP, data, TAKEN.minusSeconds(61)));
+    assertThrows(
+        IOException.class,
+        () -> ClusterRestore.restore(BACKUP, data, Instant.parse("2256-01-01T00:00:00Z")));
     Backup part = BACKUP.extract("shop", "");
     assertThrows(InvalidBackupException.class, () -> ClusterRestore.restore(part, data, TAKEN));
     assertFalse(Files.exists(data));
@@ -146,27 +163,45 @@ assertEquals(3, write("n3", "after the restart"));
 
   private Path moveAside(String name) throws IOException {
     nodes.remove(name).close();
-    return Files.move(directory.resolve(name), Files.createTempDirectory(directory, "aside").resolve(name));
+    return Files.move(
+        directory.resolve(name), Files.createTempDirectory(directory, "aside").resolve(name));
   }
 
   private void start(String... names) {
-    LoopbackMembers.start(Stream.of(names).map(configs::get).toList(), config -> nodes.put(config.raftId(),
-        assertDoesNotThrow(() -> RaftLedger.start(config, LogOptions.defaults(), Duration.ofSeconds(30), LedgerListener.NONE, (reason, message, cause) -> halts.add(message)))));
+    LoopbackMembers.start(
+        Stream.of(names).map(configs::get).toList(),
+        config ->
+            nodes.put(
+                config.raftId(),
+                assertDoesNotThrow(
+                    () ->
+                        RaftLedger.start(
+                            config,
+                            LogOptions.defaults(),
+                            Duration.ofSeconds(30),
+                            LedgerListener.NONE,
+                            (reason, message, cause) -> halts.add(message)))));
   }
 
   private void awaitVoters() throws Exception {
     for (String name : nodes.keySet()) {
-      Await.until(name + " votes", () -> !Files.exists(directory.resolve(name).resolve(Abstention.MARKER)));
+      Await.until(
+          name + " votes", () -> !Files.exists(directory.resolve(name).resolve(Abstention.MARKER)));
     }
   }
 
   /** A member that joins the JGroups view counts as reachable until it has been silent for 2 s. */
   private void awaitIgnored(String by, String name) throws Exception {
     Await.until(name + " connects", () -> nodes.get(by).raftStatus().inTouch().containsKey(name));
-    Await.until(name + " is ignored", () -> !nodes.get(by).raftStatus().inTouch().containsKey(name));
+    Await.until(
+        name + " is ignored", () -> !nodes.get(by).raftStatus().inTouch().containsKey(name));
   }
 
-  private long write(String name, String value) throws Exception { return nodes.get(name).carryOut(put(ITEM, value)).get().state().revision(); }
+  private long write(String name, String value) throws Exception {
+    return nodes.get(name).carryOut(put(ITEM, value)).get().state().revision();
+  }
 
-  private String value(String name) { return nodes.get(name).local().tree().find(ITEM).data().utf8(); }
+  private String value(String name) {
+    return nodes.get(name).local().tree().find(ITEM).data().utf8();
+  }
 }

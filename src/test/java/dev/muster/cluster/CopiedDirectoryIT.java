@@ -1,18 +1,13 @@
 package dev.muster.cluster;
 
-import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.nio.file.Files;
-import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Starts members from copies of their data directories. */
 class CopiedDirectoryIT {
@@ -21,13 +16,18 @@ class CopiedDirectoryIT {
   @TempDir Path data;
   private final MusterClient client = new MusterClient(Duration.ofSeconds(20));
 
-  @Test void anOutdatedCopyDoesNotEraseAcknowledgedWrites() throws Exception {
-    try (var cluster = new MusterCluster(3, data, Path.of("target", "cluster-logs", "CopiedDirectoryIT"))) {
+  @Test
+  void anOutdatedCopyDoesNotEraseAcknowledgedWrites() throws Exception {
+    try (var cluster =
+        new MusterCluster(3, data, Path.of("target", "cluster-logs", "CopiedDirectoryIT"))) {
       cluster.start();
       MusterProcess a = cluster.nodes().get(0);
       MusterProcess b = cluster.nodes().get(1);
       MusterProcess c = cluster.nodes().get(2);
-      Await.until(MusterProcess.READY_WITHIN, () -> "all members vote", () -> cluster.nodes().stream().allMatch(CopiedDirectoryIT::votes));
+      Await.until(
+          MusterProcess.READY_WITHIN,
+          () -> "all members vote",
+          () -> cluster.nodes().stream().allMatch(CopiedDirectoryIT::votes));
 
       b.pause();
       shell("cp -a n2 copy");
@@ -41,7 +41,10 @@ class CopiedDirectoryIT {
 
       b.start();
       c.start();
-      Await.until(MusterProcess.READY_WITHIN, () -> "B and C have tried to elect a leader", () -> c.output().contains("n2 cannot vote") || c.isReady());
+      Await.until(
+          MusterProcess.READY_WITHIN,
+          () -> "B and C have tried to elect a leader",
+          () -> c.output().contains("n2 cannot vote") || c.isReady());
       a.start();
       for (MusterProcess node : List.of(c, b, a)) {
         client.get(node.awaitReady().uri(), NAMESPACE + "?consistency=linearizable").expect(200);
@@ -51,9 +54,12 @@ class CopiedDirectoryIT {
     }
   }
 
-  private static boolean votes(MusterProcess node) { return !Files.exists(node.data().resolve("raft/abstaining")); }
+  private static boolean votes(MusterProcess node) {
+    return !Files.exists(node.data().resolve("raft/abstaining"));
+  }
 
   private void shell(String command) throws Exception {
-    assertEquals(0, new ProcessBuilder("sh", "-c", command).directory(data.toFile()).start().waitFor());
+    assertEquals(
+        0, new ProcessBuilder("sh", "-c", command).directory(data.toFile()).start().waitFor());
   }
 }

@@ -1,25 +1,23 @@
 package dev.muster.raft;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Files;
-import org.junit.jupiter.api.io.TempDir;
-import dev.muster.raft.log.LogOptions;
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.muster.raft.log.DurableLog;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
+
+import dev.muster.raft.log.DurableLog;
+import dev.muster.raft.log.LogOptions;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FingerprintTest {
   @TempDir Path parent;
 
   @ParameterizedTest
-  @CsvSource(textBlock = """
+  @CsvSource(
+      textBlock =
+          """
       false, true
       false, cp -a raft copy
       false, mv raft moved && ln -s moved raft
@@ -35,12 +33,21 @@ class FingerprintTest {
       """)
   void detectsOnlyCopies(boolean copy, String command) throws Exception {
     Path raft = parent.resolve("raft");
-    DurableLog.open(Files.createDirectories(raft.resolve(Stack.LOG_DIRECTORY)), LogOptions.defaults().withSegmentBytes(4096)).close();
+    DurableLog.open(
+            Files.createDirectories(raft.resolve(Stack.LOG_DIRECTORY)),
+            LogOptions.defaults().withSegmentBytes(4096))
+        .close();
     Fingerprint.renew(raft);
     var recorded = Files.getLastModifiedTime(raft);
-    Await.until("the file system's clock ticks", () -> Files.getLastModifiedTime(Files.writeString(parent.resolve("tick"), "x")).compareTo(recorded) > 0);
+    Await.until(
+        "the file system's clock ticks",
+        () ->
+            Files.getLastModifiedTime(Files.writeString(parent.resolve("tick"), "x"))
+                    .compareTo(recorded)
+                > 0);
 
-    assertEquals(0, new ProcessBuilder("sh", "-c", command).directory(parent.toFile()).start().waitFor());
+    assertEquals(
+        0, new ProcessBuilder("sh", "-c", command).directory(parent.toFile()).start().waitFor());
 
     assertEquals(copy, Fingerprint.isCopy(raft));
     Fingerprint.renew(raft);

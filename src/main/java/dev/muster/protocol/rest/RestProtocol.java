@@ -54,7 +54,7 @@ public class RestProtocol implements HttpProtocol {
 
   @Override
   public int bodyBytesMax(HttpServerRequest request) {
-    return request.path().endsWith("/import")
+    return request.path().endsWith("/import") || request.path().endsWith("/restore")
         ? TransferLimits.ARCHIVE_BYTES_MAX
         : RequestLimits.BODY_BYTES_MAX;
   }

@@ -103,6 +103,26 @@ public class TransferService {
         .run(() -> limit.run(() -> work));
   }
 
+  /**
+   * Imports a bundle for a service that has already authorized the call. May block.
+   *
+   * @param version what a dry run returns, and what the expected version is compared with
+   * @param prepare runs after validation and before the first write
+   */
+  public Uni<Versioned<Transfer>> apply(
+      Call call,
+      State state,
+      long version,
+      String namespace,
+      String prefix,
+      Bundle bundle,
+      TransferOptions options,
+      Runnable prepare) {
+    var job = new Job(call, namespace, prefix, options);
+    job.checkVersion(state, version);
+    return job.apply(state, version, bundle, prepare);
+  }
+
   private static Bundle read(State state, String namespace, String prefix) {
     NamespaceChecks.requireExists(state, namespace);
     return Bundle.of(state, namespace, prefix);
@@ -146,7 +166,7 @@ public class TransferService {
                 long version =
                     Math.max(version(state, namespace), sourceVersion.applyAsLong(state));
                 checkVersion(state, version);
-                return apply(state, version, source.apply(state));
+                return apply(state, version, source.apply(state), () -> {});
               });
     }
 
@@ -161,7 +181,8 @@ public class TransferService {
       }
     }
 
-    private Uni<Versioned<Transfer>> apply(State state, long version, Bundle bundle) {
+    private Uni<Versioned<Transfer>> apply(
+        State state, long version, Bundle bundle, Runnable prepare) {
       Plan plan = transfers.plan(state, namespace, prefix, bundle, options.mode());
       if (options.dryRun()) {
         Transfer planned = Transfer.of(namespace, bundle, plan, options, List.of(), List.of());
@@ -172,6 +193,7 @@ public class TransferService {
       if (blocked != null) {
         throw Outcomes.error(blocked).at(state);
       }
+      prepare.run();
       Publication described =
           publication.message().isEmpty() && !bundle.origin().isEmpty()
               ? new Publication(publication.author(), "from " + bundle.origin())
