@@ -29,6 +29,7 @@ import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -39,6 +40,7 @@ import org.jboss.resteasy.reactive.RestQuery;
 
 @Path("/api/v1/namespaces/{namespace}/double-barriers")
 @Tag(name = "Coordination")
+@Produces(HttpResult.JSON)
 public class DoubleBarriersResource {
   private final DoubleBarrierService barriers;
 

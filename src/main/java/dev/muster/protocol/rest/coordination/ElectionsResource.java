@@ -46,6 +46,7 @@ import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,7 @@ import org.jspecify.annotations.Nullable;
 
 @Path("/api/v1/namespaces/{namespace}/elections")
 @Tag(name = "Coordination")
+@Produces(HttpResult.JSON)
 public class ElectionsResource {
   private final SyncService elections;
   private final ClaimService claims;

@@ -34,6 +34,7 @@ import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
 import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -44,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 
 @Path("/api/v1/namespaces/{namespace}/groups")
 @Tag(name = "Coordination")
+@Produces(HttpResult.JSON)
 public class GroupsResource {
   private final GroupService groups;
 

@@ -43,6 +43,7 @@ import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -57,6 +58,7 @@ import org.jspecify.annotations.Nullable;
 
 @Path("/api/v1/namespaces/{namespace}/locks")
 @Tag(name = "Coordination")
+@Produces(HttpResult.JSON)
 public class LocksResource {
   private final SyncService locks;
   private final ClaimService claims;

@@ -11,6 +11,7 @@ import dev.muster.coordination.recipe.Queues;
 import dev.muster.core.Bytes;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.Headers;
+import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.MediaTypes;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
@@ -37,6 +38,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.HttpHeaders;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -48,6 +50,7 @@ import org.jspecify.annotations.Nullable;
 
 @Path("/api/v1/namespaces/{namespace}/queues")
 @Tag(name = "Coordination")
+@Produces(HttpResult.JSON)
 public class QueuesResource {
   private final QueueService queues;
 

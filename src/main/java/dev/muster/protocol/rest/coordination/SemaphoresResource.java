@@ -39,6 +39,7 @@ import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
 import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -50,6 +51,7 @@ import org.jspecify.annotations.Nullable;
 
 @Path("/api/v1/namespaces/{namespace}/semaphores")
 @Tag(name = "Coordination")
+@Produces(HttpResult.JSON)
 public class SemaphoresResource {
   private final SyncService semaphores;
   private final ClaimService claims;
