@@ -1,10 +1,9 @@
 package dev.muster.access;
 
-import dev.muster.config.Outcome;
-import dev.muster.config.Precondition;
 import dev.muster.core.Guard;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
+import dev.muster.ledger.Precondition;
 import org.jspecify.annotations.Nullable;
 
 /** What was asked of tokens, users and roles cannot be done. Nothing has happened. */
@@ -59,12 +58,10 @@ public final class AccessException extends RuntimeException {
    * @return what makes it happen only if that is still so
    */
   static Guard demand(Precondition precondition, String what, Path path, @Nullable Node present) {
-    Outcome.Refused unmet = precondition.unmet(what, present);
+    Precondition.Violation unmet = precondition.violation(what, present);
     if (unmet != null) {
       throw new AccessException(
-          unmet.reason() == Outcome.Reason.ALREADY_EXISTS
-              ? Reason.ALREADY_EXISTS
-              : Reason.REVISION_CONFLICT,
+          unmet.alreadyExists() ? Reason.ALREADY_EXISTS : Reason.REVISION_CONFLICT,
           unmet.detail(),
           unmet.actual());
     }

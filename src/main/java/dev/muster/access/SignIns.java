@@ -2,8 +2,6 @@ package dev.muster.access;
 
 import dev.muster.audit.Act;
 import dev.muster.audit.AuditTrail;
-import dev.muster.coordination.Step;
-import dev.muster.coordination.Steps;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
@@ -13,6 +11,8 @@ import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
+import dev.muster.ledger.Step;
+import dev.muster.ledger.Steps;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;

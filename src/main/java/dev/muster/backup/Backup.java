@@ -1,13 +1,13 @@
 package dev.muster.backup;
 
 import dev.muster.codec.Version;
-import dev.muster.config.Namespaces;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.DataKeys;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
 import dev.muster.core.Tree;
+import dev.muster.namespace.NamespaceNodes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -43,7 +43,7 @@ public record Backup(String version, Instant createdAt, @Nullable Part part, Sta
 
   public Summary summary() {
     Node root = state.tree().root();
-    Node all = state.tree().find(Namespaces.ALL);
+    Node all = state.tree().find(NamespaceNodes.ALL);
     return new Summary(
         version,
         createdAt.toString(),
@@ -68,9 +68,9 @@ public record Backup(String version, Instant createdAt, @Nullable Part part, Sta
       throw new InvalidBackupException(
           "The backup only has the items with the prefix '" + part.prefix() + "'.");
     }
-    Path items = Namespaces.CONFIG.child(namespace);
+    Path items = NamespaceNodes.CONFIG.child(namespace);
     List<Path> subtrees =
-        List.of(Namespaces.ALL.child(namespace), DataKeys.of(namespace), Schemas.of(namespace));
+        List.of(NamespaceNodes.ALL.child(namespace), DataKeys.of(namespace), Schemas.of(namespace));
     Node root =
         filter(
             Path.ROOT,

@@ -1,10 +1,10 @@
 package dev.muster.boot;
 
-import dev.muster.coordination.Steps;
-import dev.muster.coordination.Turns;
 import dev.muster.coordination.sync.Claims;
 import dev.muster.duty.Heartbeats;
 import dev.muster.ledger.Ledger;
+import dev.muster.ledger.Steps;
+import dev.muster.ledger.Turns;
 import dev.muster.session.Sessions;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;

@@ -1,13 +1,13 @@
 package dev.muster.boot;
 
-import dev.muster.coordination.Steps;
-import dev.muster.coordination.Turns;
 import dev.muster.coordination.recipe.Barriers;
 import dev.muster.coordination.recipe.Counters;
 import dev.muster.coordination.recipe.DoubleBarriers;
 import dev.muster.coordination.recipe.Groups;
 import dev.muster.coordination.recipe.Queues;
 import dev.muster.ledger.Ledger;
+import dev.muster.ledger.Steps;
+import dev.muster.ledger.Turns;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 

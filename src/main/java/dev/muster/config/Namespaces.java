@@ -1,5 +1,12 @@
 package dev.muster.config;
 
+import static dev.muster.namespace.NamespaceNodes.ALL;
+import static dev.muster.namespace.NamespaceNodes.INSTANCES_MAX;
+import static dev.muster.namespace.NamespaceNodes.configs;
+import static dev.muster.namespace.NamespaceNodes.coordination;
+import static dev.muster.namespace.NamespaceNodes.path;
+import static dev.muster.namespace.NamespaceNodes.services;
+
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Retention;
 import dev.muster.config.item.Preconditions;
@@ -18,43 +25,26 @@ import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
+import dev.muster.ledger.Precondition;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
-/**
- * Namespaces: each holds configuration items and services of its own. One exists if {@code
- * /muster/namespaces/{name}} does, which has its description; {@code /config/{name}} and {@code
- * /services/{name}} come and go with it. Where there is none of that name, these two may belong to
- * clients of ZooKeeper.
- */
+/** Creates, configures, lists and deletes namespaces. */
 @Singleton
 public class Namespaces {
-  public static final Path ALL = Path.of("/muster/namespaces");
-  public static final String NAME_RULE =
-      "1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit";
   public static final int DESCRIPTION_BYTES_MAX = 1_024;
 
   /** More instances than this no namespace may have, whatever is asked for. */
   public static final long INSTANCES_MAX_MAX = 2_000_000;
 
-  public static final long INSTANCES_MAX_DEFAULT = 100_000;
-
-  /** What holds the items of all namespaces. */
-  public static final Path CONFIG = Path.of("/config");
-
-  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
-  private static final Path SERVICES = Path.of("/services");
-  private static final Path COORDINATION = Path.of("/muster/coordination");
   private static final String DESCRIPTION = "description";
-  private static final String INSTANCES_MAX = "instances-max";
   private static final String APP_NAMED_LAYERS = "app-named-layers";
 
   private final Ledger ledger;
@@ -63,46 +53,7 @@ public class Namespaces {
     this.ledger = ledger;
   }
 
-  // ---- where things are
-
-  /** Whether a text may name a namespace; see {@link #NAME_RULE}. */
-  public static boolean isName(String name) {
-    return NAME.matcher(name).matches();
-  }
-
-  /** The node whose presence means that the namespace exists. */
-  public static Path path(String name) {
-    return ALL.child(name);
-  }
-
-  public static Path configs(String name) {
-    return CONFIG.child(name);
-  }
-
-  /** Where an item of the namespace is; the item's name may have slashes. */
-  public static Path item(String name, String item) {
-    return CONFIG.resolve(name + '/' + item);
-  }
-
-  public static Path services(String name) {
-    return SERVICES.child(name);
-  }
-
-  /** Where what is coordinated by in the namespace is, from its first use on. */
-  static Path coordination(String name) {
-    return COORDINATION.child(name);
-  }
-
   // ---- reading
-
-  /** The namespace's node; absent if it does not exist. */
-  public static @Nullable Node find(State state, String name) {
-    return state.tree().find(path(name));
-  }
-
-  public static boolean exists(State state, String name) {
-    return find(state, name) != null;
-  }
 
   /** The newest revision that created or deleted one; 0 if there never was any. */
   public static long listRevision(State state) {
@@ -113,12 +64,6 @@ public class Namespaces {
   /** What its maker wrote about a namespace, given its node. */
   public static String description(Node namespace) {
     return namespace.attributes().getOrDefault(DESCRIPTION, "");
-  }
-
-  /** How many instances its services may have in all, given its node. */
-  public static long instancesMax(Node namespace) {
-    String max = namespace.attributes().get(INSTANCES_MAX);
-    return max == null ? INSTANCES_MAX_DEFAULT : Long.parseLong(max);
   }
 
   /**

@@ -10,6 +10,7 @@ import dev.muster.core.Limits;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
+import dev.muster.namespace.NamespaceNodes;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -82,7 +83,7 @@ public record Quota(long itemsMax, long bytesMax) {
 
   private static List<Path> branches(String namespace) {
     return List.of(
-        Namespaces.configs(namespace),
+        NamespaceNodes.configs(namespace),
         Releases.of(namespace),
         Schemas.of(namespace),
         Rollouts.of(namespace),
@@ -104,7 +105,7 @@ public record Quota(long itemsMax, long bytesMax) {
   /** As the method above, for several new items at once. */
   public static Outcome.@Nullable Refused demandRoom(
       State state, String namespace, int newItems, List<Guard> guards) {
-    Node node = Namespaces.find(state, namespace);
+    Node node = NamespaceNodes.find(state, namespace);
     if (node == null) {
       return null; // which other guards see to
     }
@@ -127,7 +128,7 @@ public record Quota(long itemsMax, long bytesMax) {
 
   private static Outcome.@Nullable Refused demandPlace(
       State state, String namespace, int newItems, long itemsMax, List<Guard> guards) {
-    Path path = Namespaces.configs(namespace);
+    Path path = NamespaceNodes.configs(namespace);
     Node configs = state.tree().find(path);
     // The branch's own node and its folders are no items, but few: counting is seldom needed.
     long nodes = configs == null ? 1 : configs.subtreeNodes();

@@ -1,12 +1,12 @@
 package dev.muster.coordination;
 
-import dev.muster.config.Namespaces;
 import dev.muster.core.Change;
 import dev.muster.core.Guard;
 import dev.muster.core.Life;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
+import dev.muster.namespace.NamespaceNodes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Place(String namespace, String collection, String name) {
   /** What holds all places. */
-  public static final Path ALL = Path.of("/muster/coordination");
+  public static final Path ALL = NamespaceNodes.COORDINATION;
 
   private static final int DEPTH = 5;
   private static final int NAMESPACE = 2;
@@ -56,7 +56,7 @@ public record Place(String namespace, String collection, String name) {
    * @throws CoordinationException if the namespace does not exist
    */
   public @Nullable Node find(State state) {
-    if (!Namespaces.exists(state, namespace)) {
+    if (!NamespaceNodes.exists(state, namespace)) {
       throw CoordinationException.unknownNamespace(namespace);
     }
     return state.tree().find(path());
@@ -66,7 +66,7 @@ public record Place(String namespace, String collection, String name) {
   public List<Guard> unchanged(State state) {
     Node node = state.tree().find(path());
     return node == null
-        ? List.of(new Guard.Exists(Namespaces.path(namespace)), new Guard.Absent(path()))
+        ? List.of(new Guard.Exists(NamespaceNodes.path(namespace)), new Guard.Absent(path()))
         : List.of(new Guard.Unchanged(path(), node.stat().subtreeRevision()));
   }
 

@@ -1,6 +1,5 @@
 package dev.muster.discovery;
 
-import dev.muster.config.Namespaces;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
@@ -14,6 +13,7 @@ import dev.muster.discovery.check.AddressPolicy;
 import dev.muster.duty.Heartbeats;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.RetryLoop;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.session.SessionId;
 import dev.muster.session.Sessions;
 import java.util.ArrayList;
@@ -139,10 +139,10 @@ public final class Discovery {
   private CompletableFuture<@Nullable Registered> register(
       InstanceKey key, Registration registration, @Nullable Session bound) {
     State state = ledger.local();
-    if (!Namespaces.exists(state, key.namespace())) {
+    if (!NamespaceNodes.exists(state, key.namespace())) {
       return RetryLoop.retryIfFound(
           ledger,
-          fresh -> Namespaces.exists(fresh, key.namespace()),
+          fresh -> NamespaceNodes.exists(fresh, key.namespace()),
           DiscoveryException.unknownNamespace(key.namespace()));
     }
     Node node = state.tree().find(key.path());
@@ -194,8 +194,9 @@ public final class Discovery {
   /** What registers at the same moment may pass it by a few. */
   private static void demandRoom(InstanceKey key, State state) {
     String namespace = key.namespace();
-    Node node = Namespaces.find(state, namespace);
-    long max = node == null ? Namespaces.INSTANCES_MAX_DEFAULT : Namespaces.instancesMax(node);
+    Node node = NamespaceNodes.find(state, namespace);
+    long max =
+        node == null ? NamespaceNodes.INSTANCES_MAX_DEFAULT : NamespaceNodes.instancesMax(node);
     Node services = state.tree().find(InstanceKey.namespacePath(namespace));
     if (services != null && services.child(key.service()) == null) {
       DiscoveryLimits.demandRoomForService(services);
@@ -223,7 +224,7 @@ public final class Discovery {
 
     List<Guard> guards() {
       return List.of(
-          new Guard.Exists(Namespaces.path(key.namespace())),
+          new Guard.Exists(NamespaceNodes.path(key.namespace())),
           before == null
               ? new Guard.Absent(key.path())
               : new Guard.Created(key.path(), before.stat().createdRevision()),
@@ -362,7 +363,7 @@ public final class Discovery {
 
   /** To register again helps only where there is a namespace to register in. */
   private static DiscoveryException missing(InstanceKey key, State state) {
-    return Namespaces.exists(state, key.namespace())
+    return NamespaceNodes.exists(state, key.namespace())
         ? DiscoveryException.unknownInstance(key)
         : DiscoveryException.unknownNamespace(key.namespace());
   }

@@ -1,6 +1,5 @@
 package dev.muster.discovery;
 
-import dev.muster.config.Namespaces;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
 import dev.muster.core.Guard;
@@ -10,6 +9,7 @@ import dev.muster.core.Reply;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.RefusedException;
+import dev.muster.namespace.NamespaceNodes;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -37,7 +37,7 @@ public final class Protections {
         .fresh()
         .thenCompose(
             state ->
-                Namespaces.exists(state, namespace)
+                NamespaceNodes.exists(state, namespace)
                     ? end(state, path)
                     : CompletableFuture.failedFuture(
                         DiscoveryException.unknownNamespace(namespace)));

@@ -1,6 +1,5 @@
 package dev.muster.discovery;
 
-import dev.muster.config.Namespaces;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
@@ -12,6 +11,7 @@ import dev.muster.core.Reply;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.RetryLoop;
+import dev.muster.namespace.NamespaceNodes;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
@@ -84,10 +84,10 @@ public final class Services {
       UnaryOperator<ServiceSettings> change) {
     State state = ledger.local();
     Node services = state.tree().find(InstanceKey.namespacePath(namespace));
-    if (services == null || !Namespaces.exists(state, namespace)) {
+    if (services == null || !NamespaceNodes.exists(state, namespace)) {
       return RetryLoop.retryIfFound(
           ledger,
-          fresh -> Namespaces.exists(fresh, namespace),
+          fresh -> NamespaceNodes.exists(fresh, namespace),
           DiscoveryException.unknownNamespace(namespace));
     }
     Node node = state.tree().find(service);
@@ -110,7 +110,8 @@ public final class Services {
     return ledger
         .submit(
             new Command.Transact(
-                List.of(new Guard.Exists(Namespaces.path(namespace)), as(path, before)), changes))
+                List.of(new Guard.Exists(NamespaceNodes.path(namespace)), as(path, before)),
+                changes))
         .thenApply(
             reply -> {
               if (!(reply instanceof Reply.Done done)) {

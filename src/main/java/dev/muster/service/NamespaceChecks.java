@@ -1,22 +1,22 @@
 package dev.muster.service;
 
-import dev.muster.config.Namespaces;
 import dev.muster.core.State;
+import dev.muster.namespace.NamespaceNodes;
 
 /** Validates the namespace that a call names. */
 public final class NamespaceChecks {
   private NamespaceChecks() {}
 
   public static String requireName(String name) {
-    if (!Namespaces.isName(name)) {
+    if (!NamespaceNodes.isName(name)) {
       throw new ServiceException(
-          ErrorCode.INVALID_NAME, "A namespace name must be " + Namespaces.NAME_RULE + ".");
+          ErrorCode.INVALID_NAME, "A namespace name must be " + NamespaceNodes.NAME_RULE + ".");
     }
     return name;
   }
 
   public static void requireExists(State state, String name) {
-    if (!Namespaces.exists(state, name)) {
+    if (!NamespaceNodes.exists(state, name)) {
       throw unknown(name).at(state);
     }
   }

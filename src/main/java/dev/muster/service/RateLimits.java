@@ -9,8 +9,8 @@ import dev.muster.access.ClusterSettings;
 import dev.muster.access.Identity;
 import dev.muster.access.Rate;
 import dev.muster.access.RateLimiter;
-import dev.muster.config.Namespaces;
 import dev.muster.core.State;
+import dev.muster.namespace.NamespaceNodes;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.inject.Singleton;
@@ -57,7 +57,9 @@ public class RateLimits {
         anonymous ? Caller.network(caller.address()) : who,
         anonymous ? caller.address() : who.name());
     String namespace = Addresses.namespaceOf(on);
-    if (namespace != null && Namespaces.isName(namespace) && Namespaces.exists(state, namespace)) {
+    if (namespace != null
+        && NamespaceNodes.isName(namespace)
+        && NamespaceNodes.exists(state, namespace)) {
       take(state, write ? Rate.NAMESPACE_WRITES : Rate.NAMESPACE_READS, namespace, namespace);
     }
   }

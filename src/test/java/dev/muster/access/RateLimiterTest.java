@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.audit.Act;
-import dev.muster.config.Precondition;
-import dev.muster.coordination.Steps;
-import dev.muster.coordination.Turns;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.ledger.Precondition;
+import dev.muster.ledger.Steps;
+import dev.muster.ledger.Turns;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;

@@ -9,15 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.audit.Act;
-import dev.muster.config.Precondition;
-import dev.muster.coordination.Steps;
-import dev.muster.coordination.Turns;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
 import dev.muster.core.Life;
 import dev.muster.core.LimitExceededException;
 import dev.muster.core.Node;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.ledger.Precondition;
+import dev.muster.ledger.Steps;
+import dev.muster.ledger.Turns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -9,6 +9,7 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.item.Publication;
 import dev.muster.core.Bytes;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.ledger.Precondition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

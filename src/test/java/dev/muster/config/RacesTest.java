@@ -26,6 +26,8 @@ import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.ledger.Precondition;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.selector.Selector;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -77,7 +79,7 @@ class RacesTest {
   /** A program that looks for services before there is a namespace leaves such a node. */
   @Test
   void anEmptyContainerIsInNoNamespacesWay() {
-    Path services = Namespaces.services("prod");
+    Path services = NamespaceNodes.services("prod");
     Change looked = new Change.Ensure(services, Life.container());
     inBetween.add(() -> ledger.submit(new Command.Transact(List.of(), List.of(looked))).join());
     Outcome created = new Namespaces(slow).put("prod", "", NONE).join();

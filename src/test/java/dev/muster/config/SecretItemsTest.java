@@ -35,6 +35,7 @@ import dev.muster.core.Guard;
 import dev.muster.core.Node;
 import dev.muster.core.State;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.ledger.Precondition;
 import dev.muster.selector.Selector;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

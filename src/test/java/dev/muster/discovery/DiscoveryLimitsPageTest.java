@@ -5,6 +5,7 @@ import static dev.muster.LimitsPage.row;
 
 import dev.muster.LimitsPage;
 import dev.muster.config.Namespaces;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.selector.Selector;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -89,7 +90,7 @@ class DiscoveryLimitsPageTest {
         row("Services per namespace", number(DiscoveryLimits.SERVICES_MAX)),
         row(
             "Instances per namespace",
-            number(Namespaces.INSTANCES_MAX_DEFAULT)
+            number(NamespaceNodes.INSTANCES_MAX_DEFAULT)
                 + ", configurable up to "
                 + number(Namespaces.INSTANCES_MAX_MAX)),
         row("Host maintenance reason", bytes(DiscoveryLimits.MAINTENANCE_BYTES_MAX)));

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.Namespaces;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
@@ -27,6 +26,7 @@ import dev.muster.discovery.check.CheckTerms;
 import dev.muster.duty.MemoryHeartbeats;
 import dev.muster.ledger.LocalLedger;
 import dev.muster.ledger.RefusedException;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.session.SessionException;
 import dev.muster.session.Sessions;
 import java.util.List;
@@ -63,8 +63,8 @@ class DiscoveryTest {
   void createNamespace() {
     List<Change> changes =
         List.of(
-            new Change.Ensure(Namespaces.path("shop"), Life.persistent()),
-            new Change.Ensure(Namespaces.services("shop"), Life.persistent()));
+            new Change.Ensure(NamespaceNodes.path("shop"), Life.persistent()),
+            new Change.Ensure(NamespaceNodes.services("shop"), Life.persistent()));
     assertTrue(get(local.submit(new Command.Transact(List.of(), changes))) instanceof Reply.Done);
   }
 
@@ -166,8 +166,8 @@ class DiscoveryTest {
     ledger.lag();
     List<Change> changes =
         List.of(
-            new Change.Ensure(Namespaces.path("new"), Life.persistent()),
-            new Change.Ensure(Namespaces.services("new"), Life.persistent()));
+            new Change.Ensure(NamespaceNodes.path("new"), Life.persistent()),
+            new Change.Ensure(NamespaceNodes.services("new"), Life.persistent()));
     get(local.submit(new Command.Transact(List.of(), changes)));
 
     assertTrue(
@@ -252,8 +252,8 @@ class DiscoveryTest {
                     new Command.Transact(
                         List.of(),
                         List.of(
-                            new Change.DeleteSubtree(Namespaces.services("shop")),
-                            new Change.Delete(Namespaces.path("shop")))))));
+                            new Change.DeleteSubtree(NamespaceNodes.services("shop")),
+                            new Change.Delete(NamespaceNodes.path("shop")))))));
 
     assertEquals(
         DiscoveryException.Reason.UNKNOWN_NAMESPACE,

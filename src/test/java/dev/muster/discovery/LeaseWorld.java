@@ -2,7 +2,6 @@ package dev.muster.discovery;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.Namespaces;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
@@ -14,6 +13,7 @@ import dev.muster.core.State;
 import dev.muster.duty.SessionExpiry;
 import dev.muster.duty.Tenure;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.namespace.NamespaceNodes;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,8 +43,8 @@ abstract class LeaseWorld {
         new Command.Transact(
             List.of(),
             List.of(
-                new Change.Ensure(Namespaces.path("default"), Life.persistent()),
-                new Change.Ensure(Namespaces.services("default"), Life.persistent()),
+                new Change.Ensure(NamespaceNodes.path("default"), Life.persistent()),
+                new Change.Ensure(NamespaceNodes.services("default"), Life.persistent()),
                 new Change.Ensure(PATH, Life.container()))));
   }
 

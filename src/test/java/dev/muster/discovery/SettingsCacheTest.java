@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-import dev.muster.config.Namespaces;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
@@ -13,6 +12,7 @@ import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.discovery.ServiceSettings.WeightRule;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.selector.Selector;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -34,8 +34,8 @@ class SettingsCacheTest {
   void inANamespace() throws Exception {
     List<Change> changes =
         List.of(
-            new Change.Ensure(Namespaces.path("shop"), Life.persistent()),
-            new Change.Ensure(Namespaces.services("shop"), Life.persistent()));
+            new Change.Ensure(NamespaceNodes.path("shop"), Life.persistent()),
+            new Change.Ensure(NamespaceNodes.services("shop"), Life.persistent()));
     ledger.submit(new Command.Transact(List.of(), changes)).get();
   }
 

@@ -3,7 +3,6 @@ package dev.muster.discovery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import dev.muster.config.Namespaces;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
 import dev.muster.core.Guard;
@@ -16,6 +15,7 @@ import dev.muster.discovery.Verdicts.Outcome;
 import dev.muster.discovery.check.AddressPolicy;
 import dev.muster.duty.MemoryHeartbeats;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.session.Sessions;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,8 +43,8 @@ class VerdictsTest {
   void register() throws Exception {
     List<Change> changes =
         List.of(
-            new Change.Ensure(Namespaces.path("shop"), Life.persistent()),
-            new Change.Ensure(Namespaces.services("shop"), Life.persistent()));
+            new Change.Ensure(NamespaceNodes.path("shop"), Life.persistent()),
+            new Change.Ensure(NamespaceNodes.services("shop"), Life.persistent()));
     get(local.submit(new Command.Transact(List.of(), changes)));
     get(discovery.register(KEY, Registration.of("10.0.0.1", 8080)));
   }

@@ -1,9 +1,7 @@
 package dev.muster.config.delivery;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
-import dev.muster.config.Segments;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.ItemMetadata;
@@ -11,6 +9,8 @@ import dev.muster.config.rollout.Rollouts;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
+import dev.muster.namespace.NamespaceNodes;
+import dev.muster.namespace.Segments;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -136,7 +136,7 @@ public final class Deliveries {
   private static List<DeliveryRecord> words(
       State state, String namespace, String item, Predicate<Node> pages, Predicate<String> lines) {
     Node about = state.tree().find(of(namespace, item));
-    Node present = Namespaces.find(state, namespace);
+    Node present = NamespaceNodes.find(state, namespace);
     List<DeliveryRecord> words = new ArrayList<>();
     if (about != null && present != null) {
       for (Node node : about.children().values()) {

@@ -3,7 +3,6 @@ package dev.muster.config.delivery;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
-import dev.muster.config.Segments;
 import dev.muster.config.Writes;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Recipient;
@@ -20,6 +19,8 @@ import dev.muster.core.Limits;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
+import dev.muster.namespace.NamespaceNodes;
+import dev.muster.namespace.Segments;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -45,14 +46,14 @@ final class DeliveryPages {
       String node,
       List<DeliveryRecord> words,
       long nowMillis) {
-    Node present = Namespaces.find(state, namespace);
+    Node present = NamespaceNodes.find(state, namespace);
     if (present == null) {
       return Namespaces.unknown(namespace);
     }
     if (Configs.find(state, namespace, item) == null) {
       return new Writes.Decision.Answer(Edits.unknown(namespace, item).why());
     }
-    List<Guard> guards = List.of(new Guard.Exists(Namespaces.path(namespace)));
+    List<Guard> guards = List.of(new Guard.Exists(NamespaceNodes.path(namespace)));
     Path path = Deliveries.of(namespace, item).child(Segments.of(node));
     Node pages = state.tree().find(path);
     if (pages != null && !Deliveries.isOf(pages, present)) {

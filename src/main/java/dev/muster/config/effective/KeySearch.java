@@ -7,6 +7,7 @@ import dev.muster.config.item.Content;
 import dev.muster.core.Node;
 import dev.muster.core.State;
 import dev.muster.format.Property;
+import dev.muster.namespace.NamespaceNodes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -181,7 +182,7 @@ public final class KeySearch {
   /** Computes each application without a profile and with each of its profiles. */
   private List<Affected> affected(String key) {
     List<Affected> affected = new ArrayList<>();
-    Node settings = Namespaces.find(state, namespace);
+    Node settings = NamespaceNodes.find(state, namespace);
     boolean optedIn = settings != null && Namespaces.hasAppNamedLayers(settings);
     int computed = 0;
     for (Applications.Application app : configs.applications(state, namespace).all()) {

@@ -12,6 +12,7 @@ import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.core.Node;
 import dev.muster.core.State;
+import dev.muster.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -64,7 +65,7 @@ final class LayerSearch {
   }
 
   private Layers run() {
-    Node namespace = Namespaces.find(state, client.namespace());
+    Node namespace = NamespaceNodes.find(state, client.namespace());
     dependOn(namespace == null ? 0 : namespace.stat().modifiedRevision());
     boolean optedIn = namespace != null && Namespaces.hasAppNamedLayers(namespace);
     List<Include> requested = client.items().stream().map(item -> Include.parse(item, 0)).toList();
@@ -254,7 +255,7 @@ final class LayerSearch {
   }
 
   private @Nullable Node root() {
-    return state.tree().find(Namespaces.configs(client.namespace()));
+    return state.tree().find(NamespaceNodes.configs(client.namespace()));
   }
 
   /** Finds a node. A missing one can only appear by a change to the nearest folder's children. */

@@ -15,6 +15,7 @@ import dev.muster.core.Path;
 import dev.muster.core.Reply;
 import dev.muster.core.State;
 import dev.muster.core.Step;
+import dev.muster.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -80,12 +81,12 @@ public final class Preview {
 
   /** Tries turning the namespace setting {@code appNamedLayers} on or off. */
   public static Outcome withAppNamedLayers(State state, String namespace, boolean enabled) {
-    Node node = Objects.requireNonNull(Namespaces.find(state, namespace));
+    Node node = Objects.requireNonNull(NamespaceNodes.find(state, namespace));
     return apply(
         state,
         List.of(
             new Change.SetAttributes(
-                Namespaces.path(namespace),
+                NamespaceNodes.path(namespace),
                 Namespaces.withAppNamedLayers(node.attributes(), enabled))));
   }
 

@@ -1,10 +1,10 @@
 package dev.muster.config.history;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Segments;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.core.Node;
 import dev.muster.core.State;
+import dev.muster.namespace.Segments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.muster.config.history;
 
-import dev.muster.config.Namespaces;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
 import dev.muster.core.Guard;
@@ -11,6 +10,7 @@ import dev.muster.core.State;
 import dev.muster.duty.Duty;
 import dev.muster.duty.Tenure;
 import dev.muster.ledger.Ledger;
+import dev.muster.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -100,14 +100,14 @@ public final class HistoryReaper implements Duty {
   // ---- namespaces that were deleted
 
   private void dropRemains(State state, Node all) {
-    long revision = state.tree().subtreeRevision(Namespaces.ALL);
+    long revision = state.tree().subtreeRevision(NamespaceNodes.ALL);
     if (revision == tidyRevision) {
       return;
     }
     boolean tidy = true;
     for (Map.Entry<String, Node> entry : all.children().entrySet()) {
       Path path = Releases.of(entry.getKey());
-      if (!Namespaces.exists(state, entry.getKey())) {
+      if (!NamespaceNodes.exists(state, entry.getKey())) {
         tidy = false;
         if (underWay.size() < COMMANDS_UNDER_WAY_MAX && !underWay.contains(path)) {
           propose(path, remains(entry.getKey(), path, entry.getValue()));
@@ -121,7 +121,7 @@ public final class HistoryReaper implements Duty {
 
   /** What drops the first of what is left of them; nobody writes there any more. */
   private Command remains(String name, Path path, Node histories) {
-    List<Guard> guards = List.of(tenure.fence(), new Guard.Absent(Namespaces.path(name)));
+    List<Guard> guards = List.of(tenure.fence(), new Guard.Absent(NamespaceNodes.path(name)));
     if (histories.subtreeNodes() <= REMAINS_AT_ONCE_MAX) {
       return new Command.Transact(guards, List.of(new Change.DeleteSubtree(path)));
     }
@@ -149,7 +149,7 @@ public final class HistoryReaper implements Duty {
   private boolean through(State state, Node all) {
     for (Map.Entry<String, Node> entry : all.children().tailMap(namespace, true).entrySet()) {
       String from = entry.getKey().equals(namespace) ? history : "";
-      Node present = Namespaces.find(state, entry.getKey());
+      Node present = NamespaceNodes.find(state, entry.getKey());
       if (present != null && !through(entry.getKey(), present, entry.getValue(), from)) {
         return false;
       }
@@ -159,7 +159,7 @@ public final class HistoryReaper implements Duty {
 
   private boolean through(String name, Node present, Node histories, String from) {
     Retention retention = Retention.of(present);
-    Guard asSet = new Guard.Modified(Namespaces.path(name), present.stat().modifiedRevision());
+    Guard asSet = new Guard.Modified(NamespaceNodes.path(name), present.stat().modifiedRevision());
     Path path = Releases.of(name);
     long now = clockMillis.getAsLong();
     for (Map.Entry<String, Node> entry : histories.children().tailMap(from, true).entrySet()) {

@@ -1,12 +1,12 @@
 package dev.muster.config.history;
 
-import dev.muster.config.Namespaces;
-import dev.muster.config.Segments;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Publication;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
+import dev.muster.namespace.NamespaceNodes;
+import dev.muster.namespace.Segments;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -153,7 +153,7 @@ public final class RecentChanges {
     if (all != null) {
       for (Map.Entry<String, Node> entry : all.children().entrySet()) {
         if ((only == null || only.equals(entry.getKey()))
-            && Namespaces.exists(state, entry.getKey())) {
+            && NamespaceNodes.exists(state, entry.getKey())) {
           found.add(entry);
         }
       }

@@ -1,6 +1,5 @@
 package dev.muster.config.history;
 
-import dev.muster.config.Segments;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.Edit;
@@ -13,6 +12,7 @@ import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.Reply;
 import dev.muster.core.State;
+import dev.muster.namespace.Segments;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

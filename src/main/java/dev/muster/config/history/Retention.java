@@ -1,10 +1,10 @@
 package dev.muster.config.history;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Namespaces;
 import dev.muster.core.Limits;
 import dev.muster.core.Node;
 import dev.muster.core.State;
+import dev.muster.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -86,7 +86,7 @@ public record Retention(int releasesMax, int days, int deletedDays) {
 
   /** A namespace's; the default if it says nothing. */
   static Retention of(State state, String namespace) {
-    Node node = Namespaces.find(state, namespace);
+    Node node = NamespaceNodes.find(state, namespace);
     return node == null ? DEFAULT : of(node);
   }
 

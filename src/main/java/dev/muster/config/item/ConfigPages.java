@@ -1,9 +1,9 @@
 package dev.muster.config.item;
 
-import dev.muster.config.Namespaces;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
+import dev.muster.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -58,7 +58,7 @@ public final class ConfigPages {
   /** The folder that holds all names with the prefix: what to watch, and whose tag to compare. */
   public static Path folder(String namespace, String prefix) {
     int slash = prefix.lastIndexOf('/');
-    Path configs = Namespaces.configs(namespace);
+    Path configs = NamespaceNodes.configs(namespace);
     return slash < 0 ? configs : configs.resolve(prefix.substring(0, slash));
   }
 

@@ -5,7 +5,6 @@ import dev.muster.config.Counts;
 import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
 import dev.muster.config.ParseExecutor;
-import dev.muster.config.Precondition;
 import dev.muster.config.Writes;
 import dev.muster.config.history.Releases;
 import dev.muster.config.rollout.Rollouts;
@@ -22,6 +21,8 @@ import dev.muster.core.State;
 import dev.muster.format.Format;
 import dev.muster.format.parse.Syntax;
 import dev.muster.ledger.Ledger;
+import dev.muster.ledger.Precondition;
+import dev.muster.namespace.NamespaceNodes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -89,7 +90,7 @@ public class Configs {
 
   /** Where an item is. */
   public static Path path(String namespace, String item) {
-    return Namespaces.item(namespace, item);
+    return NamespaceNodes.item(namespace, item);
   }
 
   public static boolean isItem(Node node) {
@@ -319,7 +320,7 @@ public class Configs {
       Path path,
       Publication publication,
       Precondition precondition) {
-    if (!Namespaces.exists(state, namespace)) {
+    if (!NamespaceNodes.exists(state, namespace)) {
       return Namespaces.unknown(namespace);
     }
     Node item = asItem(state.tree().find(path));

@@ -1,22 +1,34 @@
 package dev.muster.config.item;
 
 import dev.muster.config.Outcome;
-import dev.muster.config.Precondition;
 import dev.muster.config.Writes;
 import dev.muster.config.history.Releases;
 import dev.muster.core.Node;
 import dev.muster.core.Reply;
 import dev.muster.core.Stat;
+import dev.muster.ledger.Precondition;
 import org.jspecify.annotations.Nullable;
 
 /** What the writes of this package have in common. */
 public final class Preconditions {
   private Preconditions() {}
 
+  /** Returns the rejection for a failed precondition, or null if it holds. */
+  public static Outcome.@Nullable Refused unmet(
+      Precondition precondition, String what, @Nullable Node present) {
+    Precondition.Violation failed = precondition.violation(what, present);
+    if (failed == null) {
+      return null;
+    }
+    Outcome.Reason reason =
+        failed.alreadyExists() ? Outcome.Reason.ALREADY_EXISTS : Outcome.Reason.REVISION_CONFLICT;
+    return new Outcome.Refused(reason, failed.detail(), failed.actual());
+  }
+
   /** A refusal if what is there is not what the writer demands; absent if it is. */
   public static Writes.@Nullable Decision check(
       Precondition precondition, String what, @Nullable Node present) {
-    Outcome.Refused unmet = precondition.unmet(what, present);
+    Outcome.Refused unmet = unmet(precondition, what, present);
     return unmet == null ? null : new Writes.Decision.Answer(unmet);
   }
 

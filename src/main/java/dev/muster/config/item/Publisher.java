@@ -3,7 +3,6 @@ package dev.muster.config.item;
 import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
 import dev.muster.config.ParseExecutor;
-import dev.muster.config.Precondition;
 import dev.muster.config.Quota;
 import dev.muster.config.Writes;
 import dev.muster.config.history.Releases;
@@ -25,6 +24,8 @@ import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
+import dev.muster.ledger.Precondition;
+import dev.muster.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -158,7 +159,7 @@ public final class Publisher {
   }
 
   private CompletableFuture<Writes.Decision> decide(State state, Request request) {
-    if (!Namespaces.exists(state, request.namespace)) {
+    if (!NamespaceNodes.exists(state, request.namespace)) {
       return CompletableFuture.completedFuture(Namespaces.unknown(request.namespace));
     }
     Outcome.@Nullable Refused underWay =
@@ -291,7 +292,7 @@ public final class Publisher {
   private static Writes.Decision unchanged(Request request, Node item) {
     List<Guard> guards =
         List.of(
-            new Guard.Exists(Namespaces.path(request.namespace)),
+            new Guard.Exists(NamespaceNodes.path(request.namespace)),
             new Guard.Modified(request.path, item.stat().modifiedRevision()));
     return new Writes.Decision.Submit(
         new Command.Transact(guards, List.of()),
@@ -354,7 +355,7 @@ public final class Publisher {
   private static List<Guard> guards(
       State state, Request request, Edition edition, @Nullable Node node, @Nullable Node item) {
     List<Guard> guards = new ArrayList<>(request.edit.guards());
-    guards.add(new Guard.Exists(Namespaces.path(request.namespace)));
+    guards.add(new Guard.Exists(NamespaceNodes.path(request.namespace)));
     Rollout rollout = Rollouts.find(state, request.namespace, request.item);
     guards.add(
         rollout == null

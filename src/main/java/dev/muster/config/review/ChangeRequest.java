@@ -2,7 +2,6 @@ package dev.muster.config.review;
 
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.Outcome;
-import dev.muster.config.Segments;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -15,6 +14,7 @@ import dev.muster.core.Limits;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
+import dev.muster.namespace.Segments;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

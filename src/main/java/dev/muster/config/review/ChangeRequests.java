@@ -28,6 +28,7 @@ import dev.muster.core.Path;
 import dev.muster.core.Reply;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
+import dev.muster.namespace.NamespaceNodes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -150,7 +151,7 @@ public class ChangeRequests {
     if (request.ended() != null) {
       return alreadyClosed(request);
     }
-    Node node = Namespaces.find(state, namespace);
+    Node node = NamespaceNodes.find(state, namespace);
     int required = node == null ? 0 : ChangeRule.of(node).approvals();
     int given = request.approvals().size();
     if (given < required) {
@@ -172,7 +173,7 @@ public class ChangeRequests {
 
   /** Returns the error for a namespace that is frozen now, or null. */
   public static Outcome.@Nullable Refused frozen(State state, String namespace) {
-    Node node = Namespaces.find(state, namespace);
+    Node node = NamespaceNodes.find(state, namespace);
     return node == null ? null : ChangeRule.of(node).frozen(namespace, System.currentTimeMillis());
   }
 
@@ -197,7 +198,7 @@ public class ChangeRequests {
             ParseExecutor.run(
                 true,
                 () ->
-                    Namespaces.exists(state, namespace)
+                    NamespaceNodes.exists(state, namespace)
                         ? create(
                             state,
                             namespace,
@@ -213,7 +214,7 @@ public class ChangeRequests {
     long number = known == null ? 1 : known.stat().childrenCreated() + 1L;
     Path path = ChangeRequest.of(namespace, number);
     List<Guard> guards =
-        List.of(new Guard.Exists(Namespaces.path(namespace)), new Guard.Absent(path));
+        List.of(new Guard.Exists(NamespaceNodes.path(namespace)), new Guard.Absent(path));
     List<Change> changes = new ArrayList<>();
     changes.add(new Change.Ensure(all, Life.persistent()));
     if (known != null) {
@@ -344,7 +345,7 @@ public class ChangeRequests {
         number,
         actor,
         (state, request) -> {
-          Node node = Namespaces.find(state, namespace);
+          Node node = NamespaceNodes.find(state, namespace);
           Outcome.Refused fault = fault(state, namespace, request);
           if (fault == null && node != null) {
             fault = ChangeRule.of(node).frozen(namespace, atMillis);
@@ -370,7 +371,7 @@ public class ChangeRequests {
             ParseExecutor.run(
                 true,
                 () -> {
-                  if (!Namespaces.exists(state, namespace)) {
+                  if (!NamespaceNodes.exists(state, namespace)) {
                     return Namespaces.unknown(namespace);
                   }
                   ChangeRequest request = ChangeRequest.find(state, namespace, number);

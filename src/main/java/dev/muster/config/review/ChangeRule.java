@@ -2,7 +2,6 @@ package dev.muster.config.review;
 
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.InvalidMetadataException;
-import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
 import dev.muster.config.Writes;
 import dev.muster.config.rollout.RolloutPlan;
@@ -16,6 +15,7 @@ import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.PlainText;
 import dev.muster.core.State;
+import dev.muster.namespace.NamespaceNodes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -189,13 +189,13 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
   }
 
   private static Outcome.@Nullable Refused refusal(State state, String namespace, Backing backing) {
-    Node node = Namespaces.find(state, namespace); // absent while it is being created
+    Node node = NamespaceNodes.find(state, namespace); // absent while it is being created
     return node == null ? null : of(node).refusal(namespace, backing);
   }
 
   /** A rollout's steps count as approved while it has as many approvals as the rule requires. */
   public static Backing backing(State state, String namespace, RolloutPlan plan) {
-    Node node = Namespaces.find(state, namespace);
+    Node node = NamespaceNodes.find(state, namespace);
     return node != null && plan.approvals() >= of(node).approvals()
         ? Backing.APPROVED
         : Backing.NONE;
@@ -227,7 +227,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
 
   /** Guards against a change of the namespace's rule. */
   public static Guard unchanged(State state, String namespace) {
-    Path path = Namespaces.path(namespace);
+    Path path = NamespaceNodes.path(namespace);
     Node node = state.tree().find(path);
     return node == null
         ? new Guard.Absent(path)
@@ -239,7 +239,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
     Set<String> namespaces = new TreeSet<>();
     for (Change change : changes) {
       Path path = change.path();
-      if (path.depth() > 1 && path.isAtOrUnder(Namespaces.CONFIG)) {
+      if (path.depth() > 1 && path.isAtOrUnder(NamespaceNodes.CONFIG)) {
         namespaces.add(path.segment(1));
       } else if (path.depth() > 3 && Rollouts.isAt(path) && !holdsBack(state, change)) {
         namespaces.add(path.segment(2));

@@ -1,7 +1,6 @@
 package dev.muster.config.rollout;
 
 import dev.muster.config.Outcome;
-import dev.muster.config.Precondition;
 import dev.muster.config.Writes;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Content;
@@ -13,6 +12,7 @@ import dev.muster.core.Change;
 import dev.muster.core.Guard;
 import dev.muster.core.Node;
 import dev.muster.core.State;
+import dev.muster.ledger.Precondition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

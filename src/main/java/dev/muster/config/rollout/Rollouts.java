@@ -3,9 +3,7 @@ package dev.muster.config.rollout;
 import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
 import dev.muster.config.ParseExecutor;
-import dev.muster.config.Precondition;
 import dev.muster.config.Quota;
-import dev.muster.config.Segments;
 import dev.muster.config.Writes;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
@@ -31,6 +29,9 @@ import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
+import dev.muster.ledger.Precondition;
+import dev.muster.namespace.NamespaceNodes;
+import dev.muster.namespace.Segments;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -209,7 +210,7 @@ public class Rollouts {
 
   /** That there is no such item, or not even its namespace. */
   public static Outcome.Refused unknown(State state, String namespace, String item) {
-    return Namespaces.exists(state, namespace)
+    return NamespaceNodes.exists(state, namespace)
         ? Edits.unknown(namespace, item).why()
         : Namespaces.none(namespace);
   }
@@ -225,7 +226,8 @@ public class Rollouts {
     Outcome.@Nullable Refused unmet =
         base == 0
             ? null
-            : new Precondition.Modified(base).unmet("the item '" + item + "'", present);
+            : Preconditions.unmet(
+                new Precondition.Modified(base), "the item '" + item + "'", present);
     if (unmet == null) {
       unmet = unmet(precondition, item, find(state, namespace, item));
     }
@@ -379,8 +381,8 @@ public class Rollouts {
 
   static Outcome.@Nullable Refused unmet(
       Precondition precondition, String item, @Nullable Rollout rollout) {
-    return precondition.unmet(
-        "the rollout of '" + item + "'", rollout == null ? null : rollout.node());
+    return Preconditions.unmet(
+        precondition, "the rollout of '" + item + "'", rollout == null ? null : rollout.node());
   }
 
   // ---- for who publishes

@@ -4,9 +4,7 @@ import dev.muster.config.ConfigLimits;
 import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
 import dev.muster.config.ParseExecutor;
-import dev.muster.config.Precondition;
 import dev.muster.config.Quota;
-import dev.muster.config.Segments;
 import dev.muster.config.Writes;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Preconditions;
@@ -22,6 +20,9 @@ import dev.muster.core.State;
 import dev.muster.format.FormatException;
 import dev.muster.format.schema.SchemaCheck;
 import dev.muster.ledger.Ledger;
+import dev.muster.ledger.Precondition;
+import dev.muster.namespace.NamespaceNodes;
+import dev.muster.namespace.Segments;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
@@ -207,7 +208,7 @@ public class Schemas {
       PSortedMap<String, String> attributes,
       ExistingItems existing,
       Precondition precondition) {
-    if (!Namespaces.exists(state, namespace)) {
+    if (!NamespaceNodes.exists(state, namespace)) {
       return Namespaces.unknown(namespace);
     }
     Node present = state.tree().find(path);
@@ -217,7 +218,7 @@ public class Schemas {
       return refused;
     }
     List<Guard> guards = new ArrayList<>(4);
-    guards.add(new Guard.Exists(Namespaces.path(namespace)));
+    guards.add(new Guard.Exists(NamespaceNodes.path(namespace)));
     if (present != null && present.data().equals(json) && present.attributes().equals(attributes)) {
       guards.add(new Guard.Modified(path, present.stat().modifiedRevision()));
       return new Writes.Decision.Submit(
@@ -257,7 +258,7 @@ public class Schemas {
     return Writes.run(
         ledger,
         state -> {
-          if (!Namespaces.exists(state, namespace)) {
+          if (!NamespaceNodes.exists(state, namespace)) {
             return Namespaces.unknown(namespace);
           }
           Node present = state.tree().find(path);

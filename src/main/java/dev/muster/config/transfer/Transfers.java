@@ -2,11 +2,11 @@ package dev.muster.config.transfer;
 
 import dev.muster.config.InvalidMetadataException;
 import dev.muster.config.Outcome;
-import dev.muster.config.Precondition;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.core.State;
+import dev.muster.ledger.Precondition;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;

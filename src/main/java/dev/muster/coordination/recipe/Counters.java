@@ -1,13 +1,9 @@
 package dev.muster.coordination.recipe;
 
-import dev.muster.config.Namespaces;
-import dev.muster.config.Precondition;
 import dev.muster.coordination.CoordinationException;
 import dev.muster.coordination.CoordinationException.Reason;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.Place;
-import dev.muster.coordination.Step;
-import dev.muster.coordination.Steps;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
@@ -18,7 +14,11 @@ import dev.muster.core.Refusal;
 import dev.muster.core.Reply;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
+import dev.muster.ledger.Precondition;
 import dev.muster.ledger.RefusedException;
+import dev.muster.ledger.Step;
+import dev.muster.ledger.Steps;
+import dev.muster.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -214,7 +214,7 @@ public final class Counters {
   }
 
   private static Guard inNamespace(Place place) {
-    return new Guard.Exists(Namespaces.path(place.namespace()));
+    return new Guard.Exists(NamespaceNodes.path(place.namespace()));
   }
 
   /**

@@ -2,13 +2,13 @@ package dev.muster.coordination.sync;
 
 import dev.muster.coordination.CoordinationException;
 import dev.muster.coordination.CoordinationException.Reason;
-import dev.muster.coordination.Step;
-import dev.muster.coordination.Steps;
 import dev.muster.core.Change;
 import dev.muster.core.Refusal;
 import dev.muster.core.Reply;
 import dev.muster.core.State;
 import dev.muster.ledger.RefusedException;
+import dev.muster.ledger.Step;
+import dev.muster.ledger.Steps;
 import dev.muster.session.SessionException;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package dev.muster.protocol.http;
 
-import dev.muster.config.Precondition;
+import dev.muster.ledger.Precondition;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.ServiceException;
 import io.netty.handler.codec.http.HttpHeaderNames;

@@ -1,10 +1,10 @@
 package dev.muster.protocol.rest;
 
-import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
-import dev.muster.config.Precondition;
 import dev.muster.config.item.Publication;
 import dev.muster.core.State;
+import dev.muster.ledger.Precondition;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.protocol.http.Authenticator;
 import dev.muster.protocol.http.EntityTag;
 import dev.muster.protocol.http.HttpResult;
@@ -97,16 +97,16 @@ public final class ConfigProblems {
   /** The namespace that a path names, {@code /api/v1/namespaces/{namespace}/...}. */
   public static String namespace(RequestPath path) {
     String name = path.segment(3);
-    if (!Namespaces.isName(name)) {
+    if (!NamespaceNodes.isName(name)) {
       throw new ServiceException(
-          ErrorCode.INVALID_NAME, "A namespace name must be " + Namespaces.NAME_RULE + ".");
+          ErrorCode.INVALID_NAME, "A namespace name must be " + NamespaceNodes.NAME_RULE + ".");
     }
     return name;
   }
 
   /** Demands that the namespace exists. */
   public static void demand(State state, String namespace) {
-    if (!Namespaces.exists(state, namespace)) {
+    if (!NamespaceNodes.exists(state, namespace)) {
       throw unknownNamespace(namespace).at(state);
     }
   }

@@ -1,7 +1,6 @@
 package dev.muster.protocol.rest;
 
 import dev.muster.access.Address;
-import dev.muster.config.Namespaces;
 import dev.muster.coordination.CoordinationException;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.sync.Fence;
@@ -9,6 +8,7 @@ import dev.muster.coordination.sync.FencedLedger;
 import dev.muster.coordination.sync.Kind;
 import dev.muster.coordination.sync.SyncKey;
 import dev.muster.ledger.Ledger;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.protocol.http.Authenticator;
 import dev.muster.protocol.http.Numbers;
 import dev.muster.service.ErrorCode;
@@ -88,8 +88,8 @@ public class Fencing {
       throw invalid(
           "This request requires the lock's namespace, for example 'shop/locks/orders=4711'.");
     }
-    if (!Namespaces.isName(of)) {
-      throw invalid("A namespace name must be " + Namespaces.NAME_RULE + ".");
+    if (!NamespaceNodes.isName(of)) {
+      throw invalid("A namespace name must be " + NamespaceNodes.NAME_RULE + ".");
     }
     Kind kind = parts.length == 1 ? Kind.LOCK : Kind.of(parts[parts.length - 2]);
     if (kind == null) {

@@ -7,9 +7,9 @@ import dev.muster.access.Identity;
 import dev.muster.access.Rate;
 import dev.muster.access.RateLimiter;
 import dev.muster.access.Verb;
-import dev.muster.config.Namespaces;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.protocol.http.Authenticator;
 import dev.muster.protocol.http.HttpCalls;
 import dev.muster.protocol.http.RequestPath;
@@ -90,8 +90,8 @@ public class Throttle {
     List<String> segments = path.segments();
     if (segments.size() > NAMESPACE
         && segments.get(TOP).equals(AccessRules.NAMESPACES)
-        && Namespaces.isName(segments.get(NAMESPACE))
-        && Namespaces.exists(state, segments.get(NAMESPACE))) {
+        && NamespaceNodes.isName(segments.get(NAMESPACE))
+        && NamespaceNodes.exists(state, segments.get(NAMESPACE))) {
       String namespace = segments.get(NAMESPACE);
       take(state, writes ? Rate.NAMESPACE_WRITES : Rate.NAMESPACE_READS, namespace, namespace);
     }

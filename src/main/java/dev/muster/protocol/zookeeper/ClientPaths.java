@@ -1,9 +1,9 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.config.Namespaces;
 import dev.muster.core.Path;
 import dev.muster.core.State;
 import dev.muster.discovery.InstanceKey;
+import dev.muster.namespace.NamespaceNodes;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -54,12 +54,12 @@ final class ClientPaths {
   }
 
   static boolean isNamespace(State state, String name) {
-    return Namespaces.isName(name) && Namespaces.exists(state, name);
+    return NamespaceNodes.isName(name) && NamespaceNodes.exists(state, name);
   }
 
   /** Returns whether the path is one of the two that hold both namespaces and clients' nodes. */
   static boolean isSharedRoot(Path path) {
-    return path.equals(Namespaces.CONFIG) || path.equals(InstanceKey.SERVICES);
+    return path.equals(NamespaceNodes.CONFIG) || path.equals(InstanceKey.SERVICES);
   }
 
   /** Returns the index of the segment that may need escaping, or -1. */

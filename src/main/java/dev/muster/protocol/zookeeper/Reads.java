@@ -1,7 +1,6 @@
 package dev.muster.protocol.zookeeper;
 
 import dev.muster.access.Verb;
-import dev.muster.config.Namespaces;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.core.Acl;
 import dev.muster.core.Bytes;
@@ -9,6 +8,7 @@ import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.Session;
 import dev.muster.core.State;
+import dev.muster.namespace.NamespaceNodes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -180,7 +180,7 @@ final class Reads {
     Path path = Names.parse(text);
     if (path != null && ClientPaths.isSharedRoot(path) && caller.visitor().sees(path)) {
       Node root = state.tree().find(path);
-      Node namespaces = state.tree().find(Namespaces.ALL);
+      Node namespaces = state.tree().find(NamespaceNodes.ALL);
       if (root != null && namespaces != null && !namespaces.children().isEmpty()) {
         return root;
       }

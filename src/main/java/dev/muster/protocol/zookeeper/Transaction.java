@@ -1,7 +1,6 @@
 package dev.muster.protocol.zookeeper;
 
 import dev.muster.access.Verb;
-import dev.muster.config.Namespaces;
 import dev.muster.core.Acl;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
@@ -19,6 +18,7 @@ import dev.muster.core.State;
 import dev.muster.discovery.DiscoveryException;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.tree.Branches;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -195,7 +195,7 @@ final class Transaction {
     Path named = child(parent, text.substring(slash + 1) + suffix);
     demand(named, PUT);
     if (InstanceKey.isInstance(named) || registrations.isNewService(named, data, life)) {
-      require(new Guard.Exists(Namespaces.path(named.segment(1))), KeeperCode.NO_AUTH);
+      require(new Guard.Exists(NamespaceNodes.path(named.segment(1))), KeeperCode.NO_AUTH);
     } else if (life.isEphemeral() && ClientPaths.isSharedRoot(named)) {
       throw new RequestException(
           KeeperCode.NO_AUTH, named + " holds namespaces, so it cannot be ephemeral.");
@@ -334,11 +334,11 @@ final class Transaction {
     if (!isOfNamespace(path)) {
       throw new RequestException(KeeperCode.NO_AUTH, "ZooKeeper clients cannot write to " + path);
     }
-    if (Namespaces.isName(path.segment(1))) {
+    if (NamespaceNodes.isName(path.segment(1))) {
       // If this node has not seen the namespace yet, a retry may be a valid registration.
       boolean isRetryable =
-          path.isAtOrUnder(InstanceKey.SERVICES) && !Namespaces.exists(state, path.segment(1));
-      Path namespace = Namespaces.path(path.segment(1));
+          path.isAtOrUnder(InstanceKey.SERVICES) && !NamespaceNodes.exists(state, path.segment(1));
+      Path namespace = NamespaceNodes.path(path.segment(1));
       requireOnce(
           namespace,
           new Guard.Absent(namespace),
@@ -349,7 +349,7 @@ final class Transaction {
   /** Whether a node is that of a namespace, if there is one of that name; it is free otherwise. */
   private static boolean isOfNamespace(Path path) {
     return path.depth() > 1
-        && (path.isAtOrUnder(Namespaces.CONFIG)
+        && (path.isAtOrUnder(NamespaceNodes.CONFIG)
             || (path.isAtOrUnder(InstanceKey.SERVICES)
                 && (path.depth() <= InstanceKey.SERVICE_DEPTH || ClientPaths.isEscaped(path))));
   }

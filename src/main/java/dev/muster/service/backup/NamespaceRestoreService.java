@@ -4,7 +4,6 @@ import dev.muster.access.Address;
 import dev.muster.backup.Backup;
 import dev.muster.backup.BackupFormat;
 import dev.muster.config.Namespaces;
-import dev.muster.config.Precondition;
 import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -16,6 +15,8 @@ import dev.muster.config.transfer.Bundle;
 import dev.muster.core.Node;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
+import dev.muster.ledger.Precondition;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.ConcurrencyLimit;
@@ -97,7 +98,7 @@ public class NamespaceRestoreService {
         part.prefix().isEmpty()
             ? new SettingsRestore(ledger, namespace).plan(state, backup.state(), options.mode())
             : List.of();
-    boolean missing = !Namespaces.exists(state, namespace);
+    boolean missing = !NamespaceNodes.exists(state, namespace);
     List<String> notes = new ArrayList<>();
     if (missing) {
       notes.add("Creates the namespace.");
@@ -125,7 +126,9 @@ public class NamespaceRestoreService {
 
   private static long version(State state, String namespace) {
     return Stream.of(
-            Namespaces.path(namespace), Namespaces.configs(namespace), Schemas.of(namespace))
+            NamespaceNodes.path(namespace),
+            NamespaceNodes.configs(namespace),
+            Schemas.of(namespace))
         .map(state.tree()::find)
         .filter(Objects::nonNull)
         .mapToLong(node -> node.stat().subtreeRevision())

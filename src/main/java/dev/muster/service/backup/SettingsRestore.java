@@ -1,7 +1,5 @@
 package dev.muster.service.backup;
 
-import dev.muster.config.Namespaces;
-import dev.muster.config.Precondition;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.schema.Schemas.Schema;
 import dev.muster.config.transfer.Plan;
@@ -12,6 +10,8 @@ import dev.muster.core.Node;
 import dev.muster.core.Reply;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
+import dev.muster.ledger.Precondition;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.service.Errors;
 import dev.muster.service.config.Outcomes;
 import java.util.ArrayList;
@@ -57,8 +57,8 @@ final class SettingsRestore {
                 "Restores the schema of '" + schema.target() + "'.", () -> putSchema(schema, now)));
       }
     }
-    Node now = Namespaces.find(current, namespace);
-    var settings = Objects.requireNonNull(Namespaces.find(saved, namespace)).attributes();
+    Node now = NamespaceNodes.find(current, namespace);
+    var settings = Objects.requireNonNull(NamespaceNodes.find(saved, namespace)).attributes();
     if (now == null || !now.attributes().equals(settings)) {
       steps.add(
           new Step(
@@ -87,7 +87,7 @@ final class SettingsRestore {
   }
 
   private void putSettings(PSortedMap<String, String> settings, @Nullable Node now) {
-    var path = Namespaces.path(namespace);
+    var path = NamespaceNodes.path(namespace);
     List<Guard> guards =
         now == null ? List.of() : List.of(new Guard.Modified(path, now.stat().modifiedRevision()));
     var write = new Command.Transact(guards, List.of(new Change.SetAttributes(path, settings)));

@@ -3,7 +3,6 @@ package dev.muster.service.config;
 import dev.muster.access.Address;
 import dev.muster.access.TreeAddresses;
 import dev.muster.access.Verb;
-import dev.muster.config.Namespaces;
 import dev.muster.config.delivery.Watchlist;
 import dev.muster.config.delivery.Watchlist.Difference;
 import dev.muster.config.item.Configs;
@@ -13,6 +12,7 @@ import dev.muster.config.rollout.Rollouts;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Payload;
@@ -115,7 +115,7 @@ public class BatchPollService {
     Stream<Path> roots =
         namespaces.size() <= RequestLimits.POLL_PATHS_MAX
             ? namespaces.stream().flatMap(path -> Stream.of(path, Rollouts.of(path.segment(1))))
-            : Stream.of(Namespaces.CONFIG, Rollouts.ALL);
+            : Stream.of(NamespaceNodes.CONFIG, Rollouts.ALL);
     return roots.map(WatchPoint::subtree).toList();
   }
 

@@ -1,12 +1,12 @@
 package dev.muster.service.config;
 
-import dev.muster.config.Namespaces;
 import dev.muster.config.delivery.DeliveryRecorder;
 import dev.muster.config.delivery.SharedPaths;
 import dev.muster.config.delivery.Watchlist;
 import dev.muster.config.item.Configs;
 import dev.muster.core.Path;
 import dev.muster.core.PlainText;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.service.Call;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.subscriber.Followed;
@@ -73,7 +73,7 @@ public class DeliveryTracker {
   static @Nullable Followed prefix(String namespace, String prefix, long revision) {
     return PlainText.firstFault(prefix).isPresent()
         ? null
-        : Followed.prefix(Namespaces.configs(namespace) + "/" + prefix, revision);
+        : Followed.prefix(NamespaceNodes.configs(namespace) + "/" + prefix, revision);
   }
 
   Subscription subscribe(Call call, Kind kind, String view, @Nullable Followed target) {

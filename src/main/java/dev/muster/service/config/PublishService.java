@@ -1,12 +1,12 @@
 package dev.muster.service.config;
 
 import dev.muster.config.Outcome;
-import dev.muster.config.Precondition;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.core.Bytes;
+import dev.muster.ledger.Precondition;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Deleted;

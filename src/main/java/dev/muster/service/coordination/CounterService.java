@@ -1,9 +1,9 @@
 package dev.muster.service.coordination;
 
-import dev.muster.config.Precondition;
 import dev.muster.coordination.Place;
 import dev.muster.coordination.recipe.Counters;
 import dev.muster.core.Node;
+import dev.muster.ledger.Precondition;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;

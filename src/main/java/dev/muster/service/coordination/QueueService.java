@@ -2,12 +2,12 @@ package dev.muster.service.coordination;
 
 import dev.muster.coordination.CoordinationException;
 import dev.muster.coordination.Place;
-import dev.muster.coordination.Turns;
 import dev.muster.coordination.recipe.ItemQueue;
 import dev.muster.coordination.recipe.Queues;
 import dev.muster.core.Bytes;
 import dev.muster.core.Node;
 import dev.muster.core.State;
+import dev.muster.ledger.Turns;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;

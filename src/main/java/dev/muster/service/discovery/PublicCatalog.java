@@ -1,10 +1,10 @@
 package dev.muster.service.discovery;
 
-import dev.muster.config.Namespaces;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
+import dev.muster.namespace.NamespaceNodes;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -41,16 +41,19 @@ public final class PublicCatalog {
     }
 
     public Set<String> namespaces() {
-      return children(Namespaces.ALL);
+      return children(NamespaceNodes.ALL);
     }
 
     public Set<String> services(String namespace) {
-      return children(Namespaces.services(namespace));
+      return children(NamespaceNodes.services(namespace));
     }
 
     public ServiceView service(String namespace, String name) {
       return new ServiceView(
-          state, namespace, name, state.tree().find(Namespaces.services(namespace).child(name)));
+          state,
+          namespace,
+          name,
+          state.tree().find(NamespaceNodes.services(namespace).child(name)));
     }
 
     private Set<String> children(Path path) {

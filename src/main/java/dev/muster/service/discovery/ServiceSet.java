@@ -2,11 +2,11 @@ package dev.muster.service.discovery;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Namespaces;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
 import dev.muster.discovery.InstanceKey;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.service.Cursor;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.ServiceException;
@@ -126,7 +126,7 @@ public final class ServiceSet extends CatalogView {
         default -> all.put(path.parent().name(), new TreeMap<>(Map.of(path.name(), node)));
       }
     }
-    all.keySet().removeIf(name -> !Namespaces.exists(state, name));
+    all.keySet().removeIf(name -> !NamespaceNodes.exists(state, name));
     return all;
   }
 }

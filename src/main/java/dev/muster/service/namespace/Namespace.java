@@ -9,6 +9,7 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.core.Node;
 import dev.muster.core.State;
+import dev.muster.namespace.NamespaceNodes;
 import java.time.Instant;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -60,8 +61,8 @@ public record Namespace(
     Quota quota = Quota.of(node);
     ChangeRule rule = ChangeRule.of(node);
     Retention retention = Retention.of(node);
-    Node configs = state.tree().find(Namespaces.configs(name));
-    Node services = state.tree().find(Namespaces.services(name));
+    Node configs = state.tree().find(NamespaceNodes.configs(name));
+    Node services = state.tree().find(NamespaceNodes.services(name));
     return new Namespace(
         name,
         Namespaces.description(node),
@@ -72,7 +73,7 @@ public record Namespace(
             retention.releasesMax(),
             retention.days() == 0 ? null : retention.days(),
             retention.deletedDays()),
-        Namespaces.instancesMax(node),
+        NamespaceNodes.instancesMax(node),
         quota.itemsMax(),
         quota.bytesMax(),
         rule.approvals(),

@@ -7,6 +7,7 @@ import dev.muster.config.Namespaces;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
 import dev.muster.service.NamespaceChecks;
@@ -146,7 +147,7 @@ public class NamespaceQueries {
     String last = "";
     for (var parent : all.children().tailMap(after[0], true).entrySet()) {
       String namespace = parent.getKey();
-      if (!Namespaces.exists(state, namespace)) {
+      if (!NamespaceNodes.exists(state, namespace)) {
         continue;
       }
       String from = namespace.equals(after[0]) ? after[1] : "";

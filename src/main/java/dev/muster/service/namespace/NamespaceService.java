@@ -4,9 +4,10 @@ import dev.muster.access.Address;
 import dev.muster.access.Roles;
 import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
-import dev.muster.config.Precondition;
 import dev.muster.core.Node;
 import dev.muster.core.State;
+import dev.muster.ledger.Precondition;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -51,7 +52,7 @@ public class NamespaceService {
           Node roles = state.tree().find(Roles.PATH);
           long version =
               Math.max(
-                  state.tree().subtreeRevision(Namespaces.ALL),
+                  state.tree().subtreeRevision(NamespaceNodes.ALL),
                   roles == null ? 0 : roles.stat().subtreeRevision());
           return Observation.of(version, () -> page(call, state, cursor, usage));
         };
@@ -60,15 +61,15 @@ public class NamespaceService {
             () ->
                 usage
                     ? queries.readOnWorker(call, options, state -> page(call, state, cursor, true))
-                    : queries.poll(call, options, WatchPoint.subtree(Namespaces.ALL), query));
+                    : queries.poll(call, options, WatchPoint.subtree(NamespaceNodes.ALL), query));
   }
 
   /** Returns a namespace. Usage cannot be long-polled. */
   public Uni<Versioned<Namespace>> get(Call call, String name, boolean usage, ReadOptions options) {
-    WatchPoint point = WatchPoint.node(Namespaces.path(NamespaceChecks.requireName(name)));
+    WatchPoint point = WatchPoint.node(NamespaceNodes.path(NamespaceChecks.requireName(name)));
     StateQuery<Namespace> query =
         state -> {
-          Node node = Namespaces.find(state, name);
+          Node node = NamespaceNodes.find(state, name);
           return node == null
               ? Observation.absent(() -> NamespaceChecks.unknown(name))
               : Observation.of(
@@ -114,7 +115,7 @@ public class NamespaceService {
   }
 
   private static Namespace withUsage(State state, String name) {
-    Node node = Namespaces.find(state, name);
+    Node node = NamespaceNodes.find(state, name);
     if (node == null) {
       throw NamespaceChecks.unknown(name);
     }
@@ -135,7 +136,7 @@ public class NamespaceService {
     return new NamespacePage(
         found,
         page.more() ? cursor.next(found.get(found.size() - 1).name()) : null,
-        state.tree().subtreeRevision(Namespaces.ALL));
+        state.tree().subtreeRevision(NamespaceNodes.ALL));
   }
 
   /** The audit log must show who turned off a safeguard, such as reviews. */

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.Namespaces;
-import dev.muster.config.Precondition;
 import dev.muster.config.delivery.Watchlist.Difference;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Publication;
@@ -16,6 +15,8 @@ import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.ledger.Precondition;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.watch.Changes;
 import dev.muster.watch.Scope;
 import java.util.ArrayList;
@@ -79,7 +80,7 @@ class WatchlistTest {
       assertEquals(order.stream().sorted().toList(), order);
       if (!expected.isEmpty()) {
         Changes changes =
-            ledger.changes(Scope.SUBTREE, Namespaces.CONFIG, had.revision()).getNow(null);
+            ledger.changes(Scope.SUBTREE, NamespaceNodes.CONFIG, had.revision()).getNow(null);
         assertTrue(list.concerns((Changes.Batch) changes));
       }
       assertFalse(list.concerns(new Changes.Batch(now.revision(), List.of())));
@@ -144,7 +145,8 @@ class WatchlistTest {
     Watchlist list = Watchlist.of(known);
     assertEquals(3, list.size());
     assertEquals(9, list.newest());
-    assertEquals(List.of(Namespaces.configs("a"), Namespaces.configs("b")), list.namespaces());
+    assertEquals(
+        List.of(NamespaceNodes.configs("a"), NamespaceNodes.configs("b")), list.namespaces());
     assertEquals(List.copyOf(known.keySet()), list.items());
   }
 }

@@ -15,6 +15,7 @@ import dev.muster.core.Reply;
 import dev.muster.core.State;
 import dev.muster.format.Format;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.namespace.NamespaceNodes;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,9 +36,9 @@ final class Shop implements AutoCloseable {
   /** Turns appNamedLayers on, as it is in a new namespace. */
   Shop optIn() {
     submit(
-        new Change.Ensure(Namespaces.ALL, Life.persistent()),
+        new Change.Ensure(NamespaceNodes.ALL, Life.persistent()),
         new Change.Put(
-            Namespaces.path(NAMESPACE),
+            NamespaceNodes.path(NAMESPACE),
             Bytes.EMPTY,
             Namespaces.withAppNamedLayers(TreePMap.empty(), true)));
     return this;

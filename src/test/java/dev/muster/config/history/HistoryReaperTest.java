@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
-import dev.muster.config.Precondition;
 import dev.muster.config.Quota;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Publication;
@@ -19,6 +18,8 @@ import dev.muster.core.Node;
 import dev.muster.core.Reply;
 import dev.muster.duty.Tenure;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.ledger.Precondition;
+import dev.muster.namespace.NamespaceNodes;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -235,7 +236,7 @@ class HistoryReaperTest {
     pass();
     Outcome deleted = namespaces.delete("n", true, new Precondition.None()).join();
     assertTrue(deleted instanceof Outcome.Deleted, deleted.toString());
-    assertNull(Namespaces.find(ledger.local(), "n"));
+    assertNull(NamespaceNodes.find(ledger.local(), "n"));
     int ticks = 0;
     for (long left = remains(); left > 0; left = remains()) {
       Outcome refused = namespaces.put("n", "", new Precondition.None()).join();

@@ -5,9 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.Namespaces;
-import dev.muster.config.Precondition;
 import dev.muster.config.Quota;
-import dev.muster.config.Segments;
 import dev.muster.config.history.RecentChanges.Place;
 import dev.muster.config.history.RecentChanges.Selection;
 import dev.muster.config.history.RecentChanges.Wanted;
@@ -20,6 +18,9 @@ import dev.muster.core.Node;
 import dev.muster.core.Reply;
 import dev.muster.core.State;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.ledger.Precondition;
+import dev.muster.namespace.NamespaceNodes;
+import dev.muster.namespace.Segments;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -106,7 +107,7 @@ class RecentChangesTest {
     for (Map.Entry<String, Node> namespace :
         Objects.requireNonNull(state.tree().find(Releases.ALL)).children().entrySet()) {
       String name = namespace.getKey();
-      if (!Namespaces.exists(state, name)
+      if (!NamespaceNodes.exists(state, name)
           || (selection.namespace() != null && !name.equals(selection.namespace()))) {
         continue;
       }

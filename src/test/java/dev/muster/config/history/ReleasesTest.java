@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import dev.muster.config.Namespaces;
-import dev.muster.config.Precondition;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Publication;
 import dev.muster.core.Bytes;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.ledger.Precondition;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 

@@ -3,9 +3,9 @@ package dev.muster.config.item;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.config.Namespaces;
-import dev.muster.config.Precondition;
 import dev.muster.core.Bytes;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.ledger.Precondition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -13,7 +13,6 @@ import dev.muster.config.ConfigLimits;
 import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
 import dev.muster.config.OvertakenLedger;
-import dev.muster.config.Precondition;
 import dev.muster.config.Quota;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Retention;
@@ -38,6 +37,8 @@ import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.ledger.Precondition;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.selector.Selector;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -322,7 +323,7 @@ class ChangeRequestsTest {
 
   private long given() {
     return Math.max(
-        ledger.local().tree().subtreeRevision(Namespaces.configs("n")),
+        ledger.local().tree().subtreeRevision(NamespaceNodes.configs("n")),
         ledger.local().tree().subtreeRevision(Rollouts.of("n")));
   }
 

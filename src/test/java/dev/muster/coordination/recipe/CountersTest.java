@@ -5,13 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.Namespaces;
-import dev.muster.config.Precondition;
 import dev.muster.coordination.CoordinationException;
 import dev.muster.coordination.CoordinationException.Reason;
 import dev.muster.coordination.Place;
-import dev.muster.coordination.Steps;
-import dev.muster.coordination.Turns;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
@@ -19,6 +15,10 @@ import dev.muster.core.Life;
 import dev.muster.ledger.ForwardingLedger;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.ledger.Precondition;
+import dev.muster.ledger.Steps;
+import dev.muster.ledger.Turns;
+import dev.muster.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -170,7 +170,7 @@ class CountersTest extends RecipeWorld {
       shared.submitElsewhere(
           new Command.Transact(
               List.of(),
-              List.of(new Change.Ensure(Namespaces.path(NAMESPACE), Life.persistent()))));
+              List.of(new Change.Ensure(NamespaceNodes.path(NAMESPACE), Life.persistent()))));
       Counters one = new Counters(new Steps(shared, new Turns()));
       Counters two = new Counters(new Steps(shared, new Turns()));
       List<CompletableFuture<Counters.Changed>> all = new ArrayList<>();

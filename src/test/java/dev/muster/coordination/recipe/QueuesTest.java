@@ -5,19 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.Namespaces;
 import dev.muster.coordination.CoordinationException;
 import dev.muster.coordination.CoordinationException.Reason;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.Place;
-import dev.muster.coordination.Steps;
-import dev.muster.coordination.Turns;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
 import dev.muster.core.Life;
 import dev.muster.core.LimitExceededException;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.ledger.Steps;
+import dev.muster.ledger.Turns;
+import dev.muster.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -198,7 +198,7 @@ class QueuesTest extends RecipeWorld {
       shared.submitElsewhere(
           new Command.Transact(
               List.of(),
-              List.of(new Change.Ensure(Namespaces.path(NAMESPACE), Life.persistent()))));
+              List.of(new Change.Ensure(NamespaceNodes.path(NAMESPACE), Life.persistent()))));
       List<Queues> nodes =
           List.of(
               new Queues(new Steps(shared, new Turns())),

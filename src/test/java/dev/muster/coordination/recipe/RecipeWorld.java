@@ -4,10 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.muster.config.Namespaces;
 import dev.muster.coordination.CoordinationException;
-import dev.muster.coordination.Steps;
-import dev.muster.coordination.Turns;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
@@ -15,6 +12,9 @@ import dev.muster.core.Life;
 import dev.muster.core.Reply;
 import dev.muster.core.State;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.ledger.Steps;
+import dev.muster.ledger.Turns;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.session.SessionException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +34,7 @@ abstract class RecipeWorld {
 
   @BeforeEach
   void createNamespace() {
-    submit(new Change.Ensure(Namespaces.path(NAMESPACE), Life.persistent()));
+    submit(new Change.Ensure(NamespaceNodes.path(NAMESPACE), Life.persistent()));
   }
 
   @AfterEach

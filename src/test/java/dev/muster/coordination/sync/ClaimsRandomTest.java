@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.Namespaces;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
@@ -15,6 +14,7 @@ import dev.muster.duty.Tenure;
 import dev.muster.ledger.ForwardingLedger;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.namespace.NamespaceNodes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -289,7 +289,7 @@ class ClaimsRandomTest {
 
     private void check() {
       State now = world.ledger.agreed();
-      if (!Namespaces.exists(before, SyncWorld.NAMESPACE)) {
+      if (!NamespaceNodes.exists(before, SyncWorld.NAMESPACE)) {
         before = now;
         return;
       }

@@ -4,10 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.muster.config.Namespaces;
 import dev.muster.coordination.CoordinationException;
-import dev.muster.coordination.Steps;
-import dev.muster.coordination.Turns;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
@@ -16,6 +13,9 @@ import dev.muster.core.Path;
 import dev.muster.core.Reply;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.ledger.Steps;
+import dev.muster.ledger.Turns;
+import dev.muster.namespace.NamespaceNodes;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -50,7 +50,7 @@ final class SyncWorld implements AutoCloseable {
     this.ledger = ledger;
     this.seen = seen.apply(ledger);
     this.claims = claimsOfAnotherNode();
-    Change namespace = new Change.Ensure(Namespaces.path(NAMESPACE), Life.persistent());
+    Change namespace = new Change.Ensure(NamespaceNodes.path(NAMESPACE), Life.persistent());
     ledger.submitElsewhere(new Command.Transact(List.of(), List.of(namespace)));
   }
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.Namespaces;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
 import dev.muster.core.Life;
@@ -17,6 +16,7 @@ import dev.muster.discovery.check.SecondOpinions.Question;
 import dev.muster.duty.MemoryHeartbeats;
 import dev.muster.ledger.LocalLedger;
 import dev.muster.ledger.MemoryPeers;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.session.Sessions;
 import java.time.Duration;
 import java.util.List;
@@ -52,8 +52,8 @@ class PeerOpinionsTest {
   void register() {
     List<Change> changes =
         List.of(
-            new Change.Ensure(Namespaces.path("shop"), Life.persistent()),
-            new Change.Ensure(Namespaces.services("shop"), Life.persistent()));
+            new Change.Ensure(NamespaceNodes.path("shop"), Life.persistent()),
+            new Change.Ensure(NamespaceNodes.services("shop"), Life.persistent()));
     ledger.submit(new Command.Transact(List.of(), changes)).join();
     MemoryHeartbeats heartbeats = new MemoryHeartbeats();
     new Discovery(

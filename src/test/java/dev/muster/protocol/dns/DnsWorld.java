@@ -1,6 +1,5 @@
 package dev.muster.protocol.dns;
 
-import dev.muster.config.Namespaces;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
 import dev.muster.core.Life;
@@ -20,6 +19,7 @@ import dev.muster.discovery.Verdicts;
 import dev.muster.discovery.check.AddressPolicy;
 import dev.muster.duty.MemoryHeartbeats;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.service.discovery.PublicCatalog;
 import dev.muster.session.Sessions;
 import java.util.Arrays;
@@ -51,14 +51,14 @@ final class DnsWorld implements AutoCloseable {
 
   /** What a client of ZooKeeper has, such as Dubbo, where there is no namespace of that name. */
   void keepBeside(String name) {
-    write(List.of(new Change.Ensure(Namespaces.services(name), Life.persistent())));
+    write(List.of(new Change.Ensure(NamespaceNodes.services(name), Life.persistent())));
   }
 
   void namespace(String name) {
     write(
         List.of(
-            new Change.Ensure(Namespaces.path(name), Life.persistent()),
-            new Change.Ensure(Namespaces.services(name), Life.persistent())));
+            new Change.Ensure(NamespaceNodes.path(name), Life.persistent()),
+            new Change.Ensure(NamespaceNodes.services(name), Life.persistent())));
   }
 
   private void write(List<Change> changes) {

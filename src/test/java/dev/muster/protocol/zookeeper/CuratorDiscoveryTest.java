@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.Namespaces;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
@@ -28,6 +27,7 @@ import dev.muster.discovery.Services;
 import dev.muster.discovery.StoredInstance;
 import dev.muster.discovery.check.AddressPolicy;
 import dev.muster.duty.MemoryHeartbeats;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.raft.Await;
 import dev.muster.selector.Selector;
 import dev.muster.session.Sessions;
@@ -81,8 +81,8 @@ class CuratorDiscoveryTest {
   void start() throws Exception {
     door = new LocalServer();
     submit(
-        new Change.Ensure(Namespaces.path("shop"), Life.persistent()),
-        new Change.Ensure(Namespaces.services("shop"), Life.persistent()));
+        new Change.Ensure(NamespaceNodes.path("shop"), Life.persistent()),
+        new Change.Ensure(NamespaceNodes.services("shop"), Life.persistent()));
     client = client();
     curators = discovery(client, "/services/shop");
   }
@@ -334,7 +334,7 @@ class CuratorDiscoveryTest {
   void aNamespaceTakesNoMoreInstancesThanItMay() throws Exception {
     submit(
         new Change.SetAttributes(
-            Namespaces.path("shop"), Change.attributes(Map.of("instances-max", "0"))));
+            NamespaceNodes.path("shop"), Change.attributes(Map.of("instances-max", "0"))));
     assertThrows(
         KeeperException.QuotaExceededException.class,
         () -> curators.registerService(instance(8080)));

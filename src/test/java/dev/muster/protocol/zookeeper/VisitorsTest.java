@@ -14,14 +14,14 @@ import dev.muster.access.Roles;
 import dev.muster.access.Tokens;
 import dev.muster.access.Verb;
 import dev.muster.audit.Act;
-import dev.muster.config.Namespaces;
-import dev.muster.config.Precondition;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
 import dev.muster.core.Life;
 import dev.muster.core.Path;
 import dev.muster.core.Reply;
+import dev.muster.ledger.Precondition;
+import dev.muster.namespace.NamespaceNodes;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -74,7 +74,7 @@ class VisitorsTest {
                 new Command.Transact(
                     List.of(),
                     List.of(
-                        new Change.Ensure(Namespaces.path(path.segment(1)), Life.persistent()),
+                        new Change.Ensure(NamespaceNodes.path(path.segment(1)), Life.persistent()),
                         new Change.Ensure(path.parent(), Life.persistent()),
                         new Change.Put(path, Bytes.utf8(content), Change.attributes(Map.of())))))
             .get(60, TimeUnit.SECONDS);
@@ -156,7 +156,7 @@ class VisitorsTest {
             new Command.Transact(
                 List.of(),
                 List.of(
-                    new Change.Ensure(Namespaces.path("shop"), Life.persistent()),
+                    new Change.Ensure(NamespaceNodes.path("shop"), Life.persistent()),
                     new Change.Ensure(Path.of("/services/shop/payment"), Life.persistent()))))
         .get(60, TimeUnit.SECONDS);
     ZooKeeper writer = door.connect();

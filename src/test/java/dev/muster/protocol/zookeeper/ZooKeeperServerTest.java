@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.Namespaces;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
@@ -15,6 +14,7 @@ import dev.muster.core.Life;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.Reply;
+import dev.muster.namespace.NamespaceNodes;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ class ZooKeeperServerTest {
                 new Command.Transact(
                     List.of(),
                     List.of(
-                        new Change.Ensure(Namespaces.path("shop"), Life.persistent()),
+                        new Change.Ensure(NamespaceNodes.path("shop"), Life.persistent()),
                         new Change.Ensure(path.parent(), Life.persistent()),
                         new Change.Put(path, Bytes.utf8(content), Change.attributes(Map.of())))))
             .get(60, TimeUnit.SECONDS);

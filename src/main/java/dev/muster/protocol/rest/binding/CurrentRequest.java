@@ -1,6 +1,6 @@
 package dev.muster.protocol.rest.binding;
 
-import dev.muster.config.Precondition;
+import dev.muster.ledger.Precondition;
 import dev.muster.protocol.http.EntityTag;
 import dev.muster.protocol.http.HttpCalls;
 import dev.muster.service.Call;

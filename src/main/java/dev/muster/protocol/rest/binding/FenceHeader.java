@@ -1,11 +1,11 @@
 package dev.muster.protocol.rest.binding;
 
-import dev.muster.config.Namespaces;
 import dev.muster.coordination.CoordinationException;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.sync.Fence;
 import dev.muster.coordination.sync.Kind;
 import dev.muster.coordination.sync.SyncKey;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.protocol.http.Numbers;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.ServiceException;
@@ -53,8 +53,8 @@ final class FenceHeader {
       throw invalid(
           "This request requires the lock's namespace, for example 'shop/locks/orders=4711'.");
     }
-    if (!Namespaces.isName(of)) {
-      throw invalid("A namespace name must be " + Namespaces.NAME_RULE + ".");
+    if (!NamespaceNodes.isName(of)) {
+      throw invalid("A namespace name must be " + NamespaceNodes.NAME_RULE + ".");
     }
     Kind kind = parts.length == 1 ? Kind.LOCK : Kind.of(parts[parts.length - 2]);
     if (kind == null) {

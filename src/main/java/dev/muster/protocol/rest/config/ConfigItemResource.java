@@ -5,10 +5,10 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.config.Outcome;
-import dev.muster.config.Precondition;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.core.Bytes;
 import dev.muster.core.Limits;
+import dev.muster.ledger.Precondition;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.EntityTag;
 import dev.muster.protocol.http.HttpResult;

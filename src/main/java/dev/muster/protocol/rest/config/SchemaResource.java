@@ -5,9 +5,9 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Precondition;
 import dev.muster.config.schema.Schemas;
 import dev.muster.core.Bytes;
+import dev.muster.ledger.Precondition;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;

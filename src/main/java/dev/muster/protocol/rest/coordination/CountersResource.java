@@ -3,9 +3,9 @@ package dev.muster.protocol.rest.coordination;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
-import dev.muster.config.Precondition;
 import dev.muster.coordination.Place;
 import dev.muster.coordination.recipe.Counters;
+import dev.muster.ledger.Precondition;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.PageParams;

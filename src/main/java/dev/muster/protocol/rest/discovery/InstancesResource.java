@@ -5,11 +5,11 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 import static dev.muster.service.ServiceException.invalidParameter;
 
-import dev.muster.config.Precondition;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.LeaseReports;
 import dev.muster.discovery.Selection;
+import dev.muster.ledger.Precondition;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.ResponseCache;

@@ -3,9 +3,9 @@ package dev.muster.protocol.rest.discovery;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
-import dev.muster.config.Precondition;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ServiceSettings;
+import dev.muster.ledger.Precondition;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.Json;
 import dev.muster.protocol.http.ResponseCache;

@@ -1,12 +1,12 @@
 package dev.muster.service.config.delivery;
 
 import dev.muster.access.Address;
-import dev.muster.config.Namespaces;
 import dev.muster.config.item.Configs;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -232,7 +232,7 @@ public class ListenerService {
   }
 
   private static String folder(String namespace) {
-    return Namespaces.configs(namespace) + "/";
+    return NamespaceNodes.configs(namespace) + "/";
   }
 
   private static @Nullable Spot after(Cursor cursor) {

@@ -1,7 +1,6 @@
 package dev.muster.service.config.effective;
 
 import dev.muster.access.Verb;
-import dev.muster.config.Namespaces;
 import dev.muster.config.delivery.Watchlist;
 import dev.muster.config.effective.Effective;
 import dev.muster.config.effective.EffectiveConfigs;
@@ -14,6 +13,7 @@ import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.core.Path;
 import dev.muster.core.State;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.ErrorCode;
@@ -103,7 +103,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
 
   @Override
   public List<WatchPoint> dependencies() {
-    WatchPoint settings = WatchPoint.node(Namespaces.path(namespace));
+    WatchPoint settings = WatchPoint.node(NamespaceNodes.path(namespace));
     return acceptsCanaries
         ? List.of(settings, WatchPoint.subtree(Rollouts.of(namespace)))
         : List.of(settings);
@@ -154,7 +154,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
     CacheKey key =
         new CacheKey(
             query.cacheKey() + '\n' + layers.revision() + inputs,
-            Objects.requireNonNull(state.tree().find(Namespaces.configs(namespace))));
+            Objects.requireNonNull(state.tree().find(NamespaceNodes.configs(namespace))));
     return Observation.of(layers.revision(), () -> deliver(state, layers, key))
         .slowIf((EffectiveConfigs.isLong(layers) || !canaries.isEmpty()) && !renderer.isCached(key))
         .withFingerprint(() -> inputs.getBytes(StandardCharsets.UTF_8));

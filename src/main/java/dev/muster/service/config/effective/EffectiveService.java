@@ -1,6 +1,5 @@
 package dev.muster.service.config.effective;
 
-import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
 import dev.muster.config.effective.Applications;
 import dev.muster.config.effective.Effective;
@@ -15,6 +14,7 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.core.Path;
 import dev.muster.core.State;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -84,14 +84,15 @@ public class EffectiveService {
         .run(
             () ->
                 queries
-                    .poll(call, options, WatchPoint.subtree(Namespaces.configs(namespace)), poll)
+                    .poll(
+                        call, options, WatchPoint.subtree(NamespaceNodes.configs(namespace)), poll)
                     .onTermination()
                     .invoke((result, failure, cancelled) -> poll.end(result)));
   }
 
   public Uni<Versioned<ApplicationList>> applications(
       Call call, String namespace, ReadOptions options) {
-    Path folder = Namespaces.configs(NamespaceChecks.requireName(namespace));
+    Path folder = NamespaceNodes.configs(NamespaceChecks.requireName(namespace));
     StateQuery<ApplicationList> query =
         state -> {
           NamespaceChecks.requireExists(state, namespace);

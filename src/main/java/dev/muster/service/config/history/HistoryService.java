@@ -1,12 +1,12 @@
 package dev.muster.service.config.history;
 
-import dev.muster.config.Precondition;
 import dev.muster.config.history.Histories;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
 import dev.muster.core.Path;
 import dev.muster.core.State;
+import dev.muster.ledger.Precondition;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;

@@ -2,11 +2,11 @@ package dev.muster.service.config.history;
 
 import dev.muster.access.Address;
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Namespaces;
 import dev.muster.config.history.RecentChanges;
 import dev.muster.config.item.Publication;
 import dev.muster.core.Path;
 import dev.muster.core.State;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -46,8 +46,8 @@ public class RecentChangeService {
   public record ChangeFilter(
       @Nullable String namespace, String prefix, @Nullable String author, @Nullable String search) {
     public ChangeFilter {
-      if (namespace != null && !Namespaces.isName(namespace)) {
-        throw ServiceException.invalidParameter("namespace", "must be " + Namespaces.NAME_RULE);
+      if (namespace != null && !NamespaceNodes.isName(namespace)) {
+        throw ServiceException.invalidParameter("namespace", "must be " + NamespaceNodes.NAME_RULE);
       }
       if (search != null
           && (search.isEmpty() || search.length() > RequestLimits.SEARCH_CHARS_MAX)) {

@@ -1,7 +1,6 @@
 package dev.muster.service.config.rollout;
 
 import dev.muster.config.Outcome;
-import dev.muster.config.Precondition;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
@@ -12,6 +11,7 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.Pace;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.core.State;
+import dev.muster.ledger.Precondition;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;

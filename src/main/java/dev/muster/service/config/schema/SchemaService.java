@@ -2,10 +2,10 @@ package dev.muster.service.config.schema;
 
 import dev.muster.access.Verb;
 import dev.muster.config.Outcome;
-import dev.muster.config.Precondition;
 import dev.muster.config.schema.Schemas;
 import dev.muster.core.Bytes;
 import dev.muster.core.State;
+import dev.muster.ledger.Precondition;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;

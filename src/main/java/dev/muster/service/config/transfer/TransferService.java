@@ -2,7 +2,6 @@ package dev.muster.service.config.transfer;
 
 import dev.muster.access.Address;
 import dev.muster.access.Verb;
-import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Publication;
@@ -13,6 +12,7 @@ import dev.muster.config.transfer.Plan;
 import dev.muster.config.transfer.Transfers;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -90,7 +90,7 @@ public class TransferService {
   public Uni<Versioned<Transfer>> copy(
       Call call, String from, String to, String prefix, TransferOptions options) {
     var job = new Job(call, to, prefix, options);
-    if (!Namespaces.isName(from)) {
+    if (!NamespaceNodes.isName(from)) {
       throw ServiceException.invalidParameter("from", "must be the name of the source namespace");
     }
     if (from.equals(to)) {
@@ -129,7 +129,7 @@ public class TransferService {
   }
 
   private static long version(State state, String namespace) {
-    return state.tree().subtreeRevision(Namespaces.configs(namespace));
+    return state.tree().subtreeRevision(NamespaceNodes.configs(namespace));
   }
 
   /** One transfer into a namespace. */

@@ -12,13 +12,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.coordination.Steps;
-import dev.muster.coordination.Turns;
 import dev.muster.coordination.sync.Claims;
 import dev.muster.coordination.sync.Kind;
 import dev.muster.coordination.sync.Released;
 import dev.muster.coordination.sync.SyncKey;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.ledger.Steps;
+import dev.muster.ledger.Turns;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.coordination.CoordinationRequests.Client;
 import dev.muster.protocol.rest.session.SessionSecrets;

@@ -11,12 +11,12 @@ import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.Namespaces;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
 import dev.muster.core.Life;
 import dev.muster.duty.MemoryHeartbeats;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.protocol.rest.RawRequest;
 import dev.muster.session.SessionId;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -65,8 +65,8 @@ public class InstancesResourceTest {
         "n" + Integer.toHexString((test.getTestMethod() + test.getDisplayName()).hashCode());
     List<Change> changes =
         List.of(
-            new Change.Ensure(Namespaces.path(namespace), Life.persistent()),
-            new Change.Ensure(Namespaces.services(namespace), Life.persistent()));
+            new Change.Ensure(NamespaceNodes.path(namespace), Life.persistent()),
+            new Change.Ensure(NamespaceNodes.services(namespace), Life.persistent()));
     ledger.submit(new Command.Transact(List.of(), changes)).join();
     services = "/api/v1/namespaces/" + namespace + "/services";
     instances = services + "/cart/instances";

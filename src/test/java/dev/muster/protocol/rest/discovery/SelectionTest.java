@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.Namespaces;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
 import dev.muster.core.Life;
@@ -19,6 +18,7 @@ import dev.muster.discovery.Health;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.InstanceStatus;
 import dev.muster.discovery.Verdicts;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.protocol.rest.WaitingRequests;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
@@ -51,8 +51,8 @@ class SelectionTest extends WaitingRequests {
         "n" + Integer.toHexString((test.getTestMethod() + test.getDisplayName()).hashCode());
     List<Change> changes =
         List.of(
-            new Change.Ensure(Namespaces.path(namespace), Life.persistent()),
-            new Change.Ensure(Namespaces.services(namespace), Life.persistent()));
+            new Change.Ensure(NamespaceNodes.path(namespace), Life.persistent()),
+            new Change.Ensure(NamespaceNodes.services(namespace), Life.persistent()));
     ledger.submit(new Command.Transact(List.of(), changes)).join();
     service = "/api/v1/namespaces/" + namespace + "/services/cart";
     instances = service + "/instances";

@@ -4,8 +4,8 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.muster.config.Precondition;
 import dev.muster.config.rollout.Audience.Recipient;
+import dev.muster.ledger.Precondition;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.Attribution;

@@ -5,12 +5,12 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.muster.config.Precondition;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.BundleFormat;
 import dev.muster.config.transfer.ImportOptions;
 import dev.muster.config.transfer.Plan;
 import dev.muster.config.transfer.TransferLimits;
+import dev.muster.ledger.Precondition;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;

@@ -1,4 +1,4 @@
-package dev.muster.coordination;
+package dev.muster.ledger;
 
 import dev.muster.core.Command;
 import dev.muster.core.Reply;

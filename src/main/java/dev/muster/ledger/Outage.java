@@ -1,6 +1,5 @@
-package dev.muster.coordination;
+package dev.muster.ledger;
 
-import dev.muster.ledger.UnavailableException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.LongSupplier;
@@ -8,17 +7,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers that the cluster has not answered, until it answers again. Those who have waited for
- * their turn meanwhile have waited for long enough: if each tried in turn, the last would learn of
- * it after as many time-outs as there are before it.
+ * Fails the writes that were queued during a cluster timeout. Otherwise each would wait for a
+ * timeout of its own, one after another.
  */
 final class Outage {
   private final LongSupplier nanos;
-  private volatile @Nullable Vain last;
+  private volatile @Nullable Timeout last;
 
-  /** When somebody asked the cluster in vain. */
-  private record Vain(long beganNanos, long endedNanos) {
-    /** Whether one has waited through it, or through half of it at least. */
+  private record Timeout(long beganNanos, long endedNanos) {
+    /** Returns whether a write was queued for at least half of this timeout. */
     boolean covers(long sinceNanos) {
       return endedNanos - sinceNanos >= (endedNanos - beganNanos) / 2 && endedNanos > sinceNanos;
     }
@@ -32,10 +29,10 @@ final class Outage {
     return nanos.getAsLong();
   }
 
-  /** Does the work, unless whoever wants it has waited since then in vain. */
+  /** Runs the work, unless it was queued through the latest timeout. */
   <T> CompletableFuture<T> unlessOver(long sinceNanos, Supplier<CompletableFuture<T>> work) {
-    Vain vain = last;
-    if (vain != null && vain.covers(sinceNanos)) {
+    Timeout timeout = last;
+    if (timeout != null && timeout.covers(sinceNanos)) {
       return CompletableFuture.failedFuture(
           new UnavailableException(
               UnavailableException.Outcome.NOT_DONE,
@@ -45,7 +42,8 @@ final class Outage {
     long beganNanos = now();
     return work.get()
         .whenComplete(
-            (value, failure) -> last = isUnavailable(failure) ? new Vain(beganNanos, now()) : null);
+            (value, failure) ->
+                last = isUnavailable(failure) ? new Timeout(beganNanos, now()) : null);
   }
 
   private static boolean isUnavailable(@Nullable Throwable failure) {

@@ -1,12 +1,8 @@
-package dev.muster.coordination;
+package dev.muster.ledger;
 
 import dev.muster.core.Path;
 import dev.muster.core.Reply;
 import dev.muster.core.State;
-import dev.muster.ledger.ContentionException;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.RefusedException;
-import dev.muster.ledger.RetryLoop;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;

@@ -1,4 +1,4 @@
-package dev.muster.coordination;
+package dev.muster.ledger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

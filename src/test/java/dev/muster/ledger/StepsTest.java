@@ -1,4 +1,4 @@
-package dev.muster.coordination;
+package dev.muster.ledger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,8 +10,6 @@ import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
 import dev.muster.core.Path;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.UnavailableException;
 import dev.muster.ledger.UnavailableException.Outcome;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

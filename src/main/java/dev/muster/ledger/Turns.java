@@ -1,4 +1,4 @@
-package dev.muster.coordination;
+package dev.muster.ledger;
 
 import dev.muster.core.Path;
 import java.util.ArrayDeque;
@@ -8,15 +8,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Lets those who change the same place on this node do so one after the other, in the order in
- * which they came: they would only overtake each other. No thread waits.
- */
+/** Serializes this node's writes to a path in arrival order, without blocking a thread. */
 public final class Turns {
-  /** Those whose turn it is or will be; a queue is looked at and changed within {@code compute}. */
+  /** Running and queued work. A queue is only accessed inside {@code compute}. */
   private final ConcurrentHashMap<Path, Queue<Turn<?>>> places = new ConcurrentHashMap<>();
 
-  /** Runs the work once all that came before at this place is done, however it ended. */
+  /** Runs the work after all earlier work for the path has succeeded or failed. */
   public <T> CompletableFuture<T> run(Path place, Supplier<CompletableFuture<T>> work) {
     Turn<T> mine = new Turn<>(work);
     boolean[] first = new boolean[1];
@@ -34,7 +31,7 @@ public final class Turns {
     return mine.answer;
   }
 
-  /** Takes turns until one takes time. In a loop: those that end at once may be many. */
+  /** Runs turns until one is asynchronous. Recursion could overflow the stack. */
   private void take(Path place, Turn<?> begin) {
     Turn<?> turn = begin;
     while (turn != null) {
@@ -57,7 +54,7 @@ public final class Turns {
     }
   }
 
-  /** The turn of the first one is over: whose is it now? */
+  /** Removes the finished turn and returns the next one. */
   private @Nullable Turn<?> next(Path place) {
     Queue<Turn<?>> left =
         places.computeIfPresent(
@@ -79,12 +76,11 @@ public final class Turns {
     return first[0];
   }
 
-  /** How many places have somebody at work. */
+  /** Returns the number of paths with work in progress. */
   int busy() {
     return places.size();
   }
 
-  /** One who has come. */
   private static final class Turn<T> {
     final CompletableFuture<T> answer = new CompletableFuture<>();
     private final Supplier<CompletableFuture<T>> work;
@@ -110,7 +106,7 @@ public final class Turns {
       var unused = running.whenComplete((value, failure) -> next.run());
     }
 
-    /** Tells the answer of what is done. */
+    /** Delivers the result. */
     void end() {
       var unused =
           running.whenComplete(

@@ -1,9 +1,6 @@
-package dev.muster.config;
+package dev.muster.namespace;
 
-/**
- * Hierarchical names as single segments of a path, so that nothing about one name is in the way of
- * another: slashes and percent signs are percent-encoded.
- */
+/** Encodes a hierarchical name as one path segment, by escaping slashes and percent signs. */
 public final class Segments {
   private Segments() {}
 
@@ -11,7 +8,7 @@ public final class Segments {
     return name.replace("%", "%25").replace("/", "%2F");
   }
 
-  /** The name that a segment stands for. */
+  /** Decodes a segment. */
   public static String name(String segment) {
     return segment.replace("%2F", "/").replace("%25", "%");
   }
