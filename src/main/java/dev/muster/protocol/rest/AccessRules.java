@@ -6,7 +6,6 @@ import dev.muster.access.Verb;
 import dev.muster.protocol.http.Query;
 import dev.muster.protocol.http.RequestPath;
 import dev.muster.protocol.rest.config.ConfigsResource;
-import dev.muster.protocol.rest.tree.TreeResource;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
@@ -179,42 +178,13 @@ public final class AccessRules {
   }
 
   private static List<Need> tree(List<String> path, boolean reads, @Nullable String query) {
-    if (path.isEmpty()
-        && reads
-        && !Query.peek(query, TreeResource.RECURSIVE, "false").equals("false")) {
+    if (path.isEmpty() && reads && !Query.peek(query, "recursive", "false").equals("false")) {
       return ANYTHING; // events, of which each tells what it needs: see ofEvent
     }
     if (!path.isEmpty() && path.get(0).equals("muster")) { // tokens, roles and the audit trail too
       return one(Verb.ADMIN, Address.ALL);
     }
     return one(reads ? Verb.READ : Verb.WRITE, TreeAddresses.of(path));
-  }
-
-  /** What it needs to be told that a node has changed: not how. */
-  public static Need ofEvent(List<String> path) {
-    if (path.size() < 2 || !path.get(0).equals("muster")) {
-      return new Need(Verb.READ, TreeAddresses.of(path));
-    }
-    String branch = path.get(1);
-    return switch (branch) {
-      case "access", "audit" -> new Need(Verb.ADMIN, Address.of(branch));
-      case "secrets" -> new Need(Verb.ADMIN, Address.of("access"));
-      case NAMESPACES -> new Need(null, new Address(path.subList(1, path.size())));
-      case "schemas", "rollouts", "deliveries" ->
-          new Need(Verb.READ, TreeAddresses.ofItem(path, 2));
-      case "change-requests" -> // of several items
-          new Need(
-              Verb.READ,
-              path.size() < 3
-                  ? Address.of(NAMESPACES)
-                  : Address.of(NAMESPACES, path.get(2), CONFIGS));
-      case "coordination" -> {
-        List<String> address = new ArrayList<>(path.subList(1, path.size()));
-        address.set(0, NAMESPACES);
-        yield new Need(Verb.READ, new Address(address));
-      }
-      default -> new Need(Verb.READ, Address.of("cluster"));
-    };
   }
 
   private static List<Need> one(Verb verb, Address on) {

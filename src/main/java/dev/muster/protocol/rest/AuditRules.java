@@ -3,7 +3,6 @@ package dev.muster.protocol.rest;
 import dev.muster.protocol.http.Query;
 import dev.muster.protocol.http.RequestPath;
 import dev.muster.protocol.http.SingleSignOn;
-import dev.muster.protocol.rest.tree.TreeWrites;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -153,9 +152,9 @@ final class AuditRules {
   /** Nodes that come and go with a program, or are numbered for it, are its own. */
   private static Rule tree(String verb, @Nullable String query) {
     boolean ofProgram =
-        !Query.peek(query, TreeWrites.SESSION, "").isEmpty()
-            || !Query.peek(query, TreeWrites.TTL_SECONDS, "").isEmpty()
-            || isOn(query, TreeWrites.SEQUENTIAL);
+        !Query.peek(query, "session", "").isEmpty()
+            || !Query.peek(query, "ttlSeconds", "").isEmpty()
+            || isOn(query, "sequential");
     return new Rule("node" + verb, ofProgram);
   }
 

@@ -3,8 +3,6 @@ package dev.muster.protocol.rest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.muster.access.Address;
-import dev.muster.access.Verb;
 import dev.muster.protocol.http.RequestPath;
 import io.vertx.core.http.HttpMethod;
 import jakarta.ws.rs.Path;
@@ -132,25 +130,6 @@ class AccessRulesTest {
       })
   void someNeedDependsOnWhatIsAsked(String method, String path, String query, String need) {
     assertEquals(need, need(method, path, query));
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "/app/x,                            READ,  /tree/app/x",
-    "/config/x/a/b,                     READ,  /namespaces/x/configs/a/b",
-    "/history/x/a%2Fb/r,                READ,  /namespaces/x/configs/a/b/r",
-    "/muster/schemas/x/a%2Fb,           READ,  /namespaces/x/configs/a/b",
-    "/muster/coordination/x/locks/a/q,  READ,  /namespaces/x/locks/a/q",
-    "/muster/coordination,              READ,  /namespaces",
-    "/muster/namespaces/x,              ,      /namespaces/x",
-    "/muster/access/tokens/ci,          ADMIN, /access",
-    "/muster/audit/records/r,           ADMIN, /audit",
-    "/muster/leader,                    READ,  /cluster",
-  })
-  void eventsAreForThoseWhoMayReadWhatChanged(String path, Verb verb, String on) {
-    assertEquals(
-        new AccessRules.Need(verb, Address.parse(on)),
-        AccessRules.ofEvent(dev.muster.core.Path.of(path).segments()));
   }
 
   @Test

@@ -1,356 +1,216 @@
 package dev.muster.protocol.rest.tree;
 
-import dev.muster.access.Users;
-import dev.muster.config.item.ItemMetadata;
-import dev.muster.config.review.ChangeRequest;
-import dev.muster.config.secret.DataKeys;
+import static dev.muster.protocol.rest.binding.CurrentRequest.call;
+import static dev.muster.protocol.rest.binding.CurrentRequest.context;
+import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
+
+import dev.muster.config.Precondition;
 import dev.muster.core.Bytes;
-import dev.muster.core.Event;
-import dev.muster.core.Node;
-import dev.muster.core.State;
-import dev.muster.protocol.http.Authenticator;
+import dev.muster.core.Life;
+import dev.muster.core.Limits;
 import dev.muster.protocol.http.Bodies;
-import dev.muster.protocol.http.EntityTag;
-import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.Json;
-import dev.muster.protocol.http.ProblemDetails;
-import dev.muster.protocol.http.Query;
-import dev.muster.protocol.http.RequestPath;
-import dev.muster.protocol.rest.AccessRules;
-import dev.muster.protocol.rest.EventStreams;
-import dev.muster.protocol.rest.Fenced;
-import dev.muster.protocol.rest.Fencing;
-import dev.muster.protocol.rest.LongPolls;
-import dev.muster.protocol.rest.Look;
+import dev.muster.protocol.rest.binding.Accepts;
+import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.PageParams;
-import dev.muster.protocol.rest.discovery.InstanceMasking;
-import dev.muster.service.Cursor;
+import dev.muster.protocol.rest.binding.Performs;
+import dev.muster.protocol.rest.binding.PollParams;
+import dev.muster.protocol.rest.binding.ReadParams;
+import dev.muster.protocol.rest.binding.StreamParams;
+import dev.muster.protocol.rest.openapi.Events;
+import dev.muster.protocol.rest.openapi.RawBody;
+import dev.muster.protocol.rest.openapi.Statuses;
+import dev.muster.protocol.rest.session.SessionSecrets;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.RequestLimits;
+import dev.muster.service.Seconds;
 import dev.muster.service.ServiceException;
-import dev.muster.service.watch.StreamEvent;
-import dev.muster.tree.Demand;
-import dev.muster.tree.RawTree;
+import dev.muster.service.Versioned;
+import dev.muster.service.tree.TreeService;
+import dev.muster.service.tree.TreeService.CreateOptions;
+import dev.muster.service.tree.TreeViews.NodeChildren;
+import dev.muster.service.tree.TreeViews.NodeData;
+import dev.muster.service.tree.TreeViews.NodeDeleted;
+import dev.muster.service.tree.TreeViews.NodeStat;
+import dev.muster.service.tree.TreeViews.NodeWritten;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.WatchPoint;
 import dev.muster.watch.Scope;
 import io.smallrye.mutiny.Uni;
-import io.vertx.ext.web.RoutingContext;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.enums.ParameterIn;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jboss.resteasy.reactive.RestPath;
+import org.jboss.resteasy.reactive.RestQuery;
+import org.jspecify.annotations.Nullable;
 
-/** The tree itself: data, stat, children and watches of any node; writes of the users' own. */
 @Path("/api/v1/tree")
 @Tag(name = "Tree")
 public class TreeResource {
-  private static final int FIRST = 3;
-  private static final String STAT_HEADER = "Muster-Stat";
-  private static final String STAT = "stat";
-  private static final String CHILDREN = "children";
-  public static final String RECURSIVE = "recursive";
-  private static final Set<String> READ_PARAMETERS =
-      Set.of(Query.CONSISTENCY, STAT, CHILDREN, Query.LIMIT, Query.CURSOR);
-  private static final Set<String> STREAM_PARAMETERS =
-      Set.of(Query.CONSISTENCY, Query.FROM, RECURSIVE, CHILDREN);
+  private final TreeService tree;
 
-  private final RawTree tree;
-  private final TreeWrites writes;
-  private final LongPolls polls;
-  private final EventStreams streams;
-  private final Fencing fencing;
-  private final Authenticator admission;
-
-  TreeResource(
-      RawTree tree,
-      TreeWrites writes,
-      LongPolls polls,
-      EventStreams streams,
-      Fencing fencing,
-      Authenticator admission) {
-    this.admission = admission;
-    this.fencing = fencing;
+  TreeResource(TreeService tree) {
     this.tree = tree;
-    this.writes = writes;
-    this.polls = polls;
-    this.streams = streams;
   }
 
-  // ---- read
+  public record NodePath(@RestPath @Nullable String path) {
+    dev.muster.core.Path parse() {
+      return dev.muster.core.Path.of(path == null ? "/" : "/" + path);
+    }
+  }
+
+  public record CreateParams(
+      @Parameter(description = "Creates an ephemeral node in this session") @RestQuery
+          @Nullable String session,
+      @Parameter(description = "Appends a sequence number to the name") @RestQuery
+          boolean sequential,
+      @Parameter(description = "Creates a node that expires") @RestQuery @Nullable Long ttlSeconds,
+      @Parameter(description = "Creates a node that is deleted after its last child") @RestQuery
+          boolean container,
+      @Parameter(description = "Creates missing ancestors") @RestQuery boolean parents) {
+    CreateOptions options(Precondition precondition) {
+      Life life = life();
+      String secret = session == null ? "" : SessionSecrets.of(context());
+      boolean updates =
+          precondition instanceof Precondition.Modified
+              || precondition instanceof Precondition.Present;
+      if (updates && (life != null || sequential || parents)) {
+        throw new ServiceException(
+            ErrorCode.INVALID_PARAMETER,
+            "The parameters session, ttlSeconds, container, sequential and parents apply only to"
+                + " new nodes and cannot be combined with If-Match.");
+      }
+      if (sequential && precondition instanceof Precondition.Absent) {
+        throw new ServiceException(
+            ErrorCode.INVALID_HEADER,
+            "If-None-Match cannot be used with a sequential node, which is always new.");
+      }
+      return new CreateOptions(life, secret, sequential, parents);
+    }
+
+    private @Nullable Life life() {
+      if ((session == null ? 0 : 1) + (ttlSeconds == null ? 0 : 1) + (container ? 1 : 0) > 1) {
+        throw new ServiceException(
+            ErrorCode.INVALID_PARAMETER,
+            "Send only one of the parameters session, ttlSeconds and container.");
+      }
+      if (session != null) {
+        return new Life.Ephemeral(SessionSecrets.id(session));
+      }
+      if (ttlSeconds != null) {
+        return new Life.Ttl(
+            Seconds.toMillis(
+                "node.ttl", ttlSeconds, Limits.NODE_TTL_MILLIS_MIN, Limits.NODE_TTL_MILLIS_MAX));
+      }
+      return container ? Life.container() : null;
+    }
+  }
 
   @GET
-  @Produces(MediaType.APPLICATION_OCTET_STREAM) // its answers say what they are
   @Path("{path:.*}")
-  @Parameter(name = STAT, in = ParameterIn.QUERY)
-  @Parameter(name = CHILDREN, in = ParameterIn.QUERY)
-  @Parameter(name = RECURSIVE, in = ParameterIn.QUERY)
-  @Parameter(name = Query.LIMIT, in = ParameterIn.QUERY)
-  @Parameter(name = Query.CURSOR, in = ParameterIn.QUERY)
-  @Parameter(name = Query.FROM, in = ParameterIn.QUERY)
-  @Operation(
-      operationId = "readNode",
-      summary = "Reads a node's data, stat or children (supports long polling and SSE)")
-  public Uni<HttpResult> read(@Context RoutingContext context) {
-    dev.muster.core.Path path = path(context);
-    if (Headers.wantsEvents(context)) {
-      return watch(context, path);
-    }
-    Query query = Query.of(context, READ_PARAMETERS);
-    if (query.flag(CHILDREN)) {
-      int limit = query.limit();
-      Cursor cursor = PageParams.cursor(context, query, "");
-      return polls.answer(
-          context,
-          query,
-          new Look.At(Scope.SUBTREE, path),
-          state ->
-              see(
-                  state,
-                  path,
-                  node -> node.stat().subtreeRevision(),
-                  node -> children(state, path, node, cursor, limit)));
-    }
-    if (query.flag(STAT)) {
-      return polls.answer(
-          context,
-          query,
-          new Look.At(Scope.SUBTREE, path),
-          state ->
-              see(
-                  state,
-                  path,
-                  node -> node.stat().subtreeRevision(),
-                  node -> stat(state, path, node)));
-    }
-    if (path.isAtOrUnder(DataKeys.ALL)) {
-      throw new ServiceException(
-          ErrorCode.NOT_ALLOWED, "Encryption keys cannot be read through the API.");
-    }
-    return polls.answer(
-        context,
-        query,
-        new Look.At(Scope.NODE, path),
-        state ->
-            see(
-                state,
-                path,
-                node -> requireNotSecret(path, node).stat().modifiedRevision(),
-                node ->
-                    ChangeRequest.holdsSecret(state, path, node)
-                        ? ProblemDetails.result(
-                            new ServiceException(
-                                ErrorCode.NOT_ALLOWED,
-                                "The content is hidden because its item is secret."))
-                        : data(
-                            state,
-                            node,
-                            InstanceMasking.visibleData(admission, context, path, node))));
-  }
-
-  /** Rejects nodes that hold ciphertext: secret items and their releases, rollouts and drafts. */
-  private static Node requireNotSecret(dev.muster.core.Path path, Node node) {
-    if (ItemMetadata.isSecret(node.attributes())) {
-      throw new ServiceException(
-          ErrorCode.NOT_ALLOWED,
-          path
-              + " holds an encrypted secret. Read it through the configuration API, with the"
-              + " reveal permission.");
-    }
-    return node;
-  }
-
-  private interface OfNode<T> {
-    T of(Node node);
-  }
-
-  private static Look.Seen see(
-      State state, dev.muster.core.Path path, OfNode<Long> etag, OfNode<HttpResult> answer) {
-    Node node = state.tree().find(path);
-    return node == null
-        ? new Look.Seen(
-            EntityTag.ABSENT,
-            () ->
-                ProblemDetails.result(
-                    new ServiceException(
-                        ErrorCode.UNKNOWN_NODE, "Node " + path + " does not exist.")))
-        : new Look.Seen(etag.of(node), () -> answer.of(node));
-  }
-
-  private static HttpResult data(State state, Node node, Bytes data) {
-    String stat = new String(Json.encode(StatJson.of(node.stat())), StandardCharsets.UTF_8);
-    return HttpResult.of(200, state)
-        .withHeader(STAT_HEADER, stat)
-        .withContent(MediaType.APPLICATION_OCTET_STREAM, data);
-  }
-
-  private static HttpResult stat(State state, dev.muster.core.Path path, Node node) {
-    Map<String, Object> body = new LinkedHashMap<>();
-    body.put("path", path.toString());
-    body.putAll(StatJson.of(node));
-    if (path.isAtOrUnder(Users.PATH)) {
-      body.put("attributes", Map.of()); // they include password hashes
-    }
-    return HttpResult.of(200, state).withJson(body);
-  }
-
-  private static HttpResult children(
-      State state, dev.muster.core.Path path, Node node, Cursor cursor, int limit) {
-    List<Object> page = new ArrayList<>();
-    String last = null;
-    String next = null;
-    for (Map.Entry<String, Node> child :
-        node.children().tailMap(cursor.after(), false).entrySet()) {
-      if (page.size() == limit) {
-        next = last;
-        break;
-      }
-      page.add(StatJson.brief(child.getKey(), child.getValue()));
-      last = child.getKey();
-    }
-    Map<String, Object> body = new LinkedHashMap<>();
-    body.put("path", path.toString());
-    body.put("children", page);
-    body.put("total", node.children().size());
-    if (next != null) {
-      body.put("next", cursor.next(next));
-    }
-    return HttpResult.of(200, state).withJson(body);
-  }
-
-  // ---- watch
-
-  /** A node that does not exist can be watched: it may come. */
-  private Uni<HttpResult> watch(RoutingContext context, dev.muster.core.Path path) {
-    Query query = Query.of(context, STREAM_PARAMETERS);
-    Scope scope = query.flag(CHILDREN) ? Scope.CHILDREN : Scope.NODE;
-    if (query.flag(RECURSIVE)) {
-      scope = Scope.SUBTREE;
-    }
-    return streams.answer(
-        context,
-        query,
-        new Look.At(scope, path),
-        state -> {},
-        event ->
-            admission.has(context, AccessRules.ofEvent(event.path().segments()))
-                ? describe(event)
-                : null);
-  }
-
-  private static StreamEvent describe(Event event) {
-    Map<String, Object> body = new LinkedHashMap<>();
-    body.put("path", event.path().toString());
-    body.put("revision", event.revision());
-    String name =
-        switch (event.type()) {
-          case CREATED -> "created";
-          case DATA_CHANGED -> "changed";
-          case ATTRIBUTES_CHANGED -> "attributes";
-          case DELETED -> "deleted";
-        };
-    if (event.type() != Event.Type.DELETED) {
-      body.put("version", event.node().stat().version());
-      body.put("bytes", event.node().data().length());
-    }
-    StatJson.putLife(body, event.node().stat().life());
-    return new StreamEvent(name, body);
-  }
-
-  // ---- write
-
-  @PUT
-  @Produces(MediaType.APPLICATION_JSON)
-  @Path("{path:.*}")
-  @Parameter(name = TreeWrites.SESSION, in = ParameterIn.QUERY)
-  @Parameter(name = TreeWrites.SEQUENTIAL, in = ParameterIn.QUERY)
-  @Parameter(name = TreeWrites.TTL_SECONDS, in = ParameterIn.QUERY)
-  @Parameter(name = TreeWrites.CONTAINER, in = ParameterIn.QUERY)
-  @Parameter(name = TreeWrites.PARENTS, in = ParameterIn.QUERY)
-  @Operation(
-      operationId = "writeNode",
-      summary = "Creates a node or sets its data. Writing identical data changes nothing")
-  @RequestBody(
-      content =
-          @Content(
-              mediaType = MediaType.APPLICATION_OCTET_STREAM,
-              schema = @Schema(type = SchemaType.STRING, format = "binary")))
+  @Operation(operationId = "readNode", summary = "Read or watch a node's data, stat or children")
   @APIResponse(
       responseCode = "200",
-      description = "The data was set, or already matched",
-      content = @Content(mediaType = MediaType.APPLICATION_JSON))
-  @APIResponse(
-      responseCode = "201",
-      description = "The node was created",
-      content = @Content(mediaType = MediaType.APPLICATION_JSON))
-  @Fenced
-  public Uni<HttpResult> write(@Context RoutingContext context) {
-    dev.muster.core.Path path = path(context);
-    TreeWrites.Options options = TreeWrites.options(context);
-    RawTree fenced = fencing.over(context, null, tree, tree::over);
-    return Bodies.bytes(context, RequestLimits.BODY_BYTES_MAX)
-        .flatMap(data -> writes.put(fenced, path, Bytes.wrap(data), options))
-        .map(TreeResource::written);
+      description = "The data, or JSON with `stat` or `children`",
+      content = {
+        @Content(
+            mediaType = MediaType.APPLICATION_OCTET_STREAM,
+            schema = @Schema(type = SchemaType.STRING, format = "binary")),
+        @Content(
+            mediaType = MediaType.APPLICATION_JSON,
+            schema = @Schema(oneOf = {NodeStat.class, NodeChildren.class}))
+      })
+  @Events(
+      "`created`, `changed`, `attributes`, `deleted` (`path`, `revision`, `kind`; also `version`"
+          + " and `bytes` if the node exists)")
+  public Uni<HttpResult> read(
+      @BeanParam NodePath path,
+      @Parameter(description = "Returns the node's metadata") @RestQuery boolean stat,
+      @Parameter(description = "Lists or watches the children") @RestQuery boolean children,
+      @Parameter(description = "Watches the whole subtree") @RestQuery @Nullable Boolean recursive,
+      @BeanParam PageParams page,
+      @BeanParam StreamParams stream,
+      @BeanParam PollParams poll) {
+    if (stream.isRequested("recursive", "children")) {
+      Scope scope =
+          Boolean.TRUE.equals(recursive) ? Scope.SUBTREE : children ? Scope.CHILDREN : Scope.NODE;
+      ReadOptions options = new ReadParams(poll.consistency()).options();
+      return tree.watch(call(), new WatchPoint(scope, path.parse()), options, stream.after())
+          .map(HttpResult::events);
+    }
+    if (recursive != null) {
+      throw new ServiceException(
+              ErrorCode.UNKNOWN_PARAMETER,
+              "The parameter 'recursive' requires `Accept: text/event-stream`.")
+          .with("parameter", "recursive");
+    }
+    if (children) {
+      return tree.children(call(), path.parse(), page.cursor(), poll.options())
+          .flatMap(HttpResult::json);
+    }
+    return stat
+        ? tree.stat(call(), path.parse(), poll.options()).flatMap(HttpResult::json)
+        : tree.data(call(), path.parse(), poll.options())
+            .map(result -> HttpResult.from(result, TreeResource::withData));
   }
 
-  private static HttpResult written(RawTree.Written written) {
-    Map<String, Object> body = new LinkedHashMap<>();
-    body.put("path", written.path().toString());
-    body.put("revision", written.stat().modifiedRevision());
-    body.put("stat", StatJson.of(written.stat()));
-    return HttpResult.of(written.created() ? 201 : 200)
-        .withRevision(written.revision())
-        .withEtag(written.stat().modifiedRevision())
-        .withJson(body);
+  private static HttpResult withData(HttpResult head, NodeData node) {
+    return head.withHeader(
+            "Muster-Stat", new String(Json.encode(node.stat()), StandardCharsets.UTF_8))
+        .withContent(MediaType.APPLICATION_OCTET_STREAM, node.data());
+  }
+
+  @PUT
+  @Path("{path:.*}")
+  @Operation(
+      operationId = "writeNode",
+      summary = "Create a node or set its data. Writing identical data changes nothing")
+  @Performs(Action.NODE_PUT)
+  @Accepts({
+    ApiHeader.IF_MATCH,
+    ApiHeader.IF_ABSENT,
+    ApiHeader.SESSION_SECRET_IF_BOUND,
+    ApiHeader.FENCE
+  })
+  @RawBody
+  @Statuses(201)
+  public Uni<Versioned<NodeWritten>> write(
+      @BeanParam NodePath path, @BeanParam CreateParams create) {
+    Call call = call();
+    var node = path.parse();
+    Precondition precondition = precondition();
+    CreateOptions options = create.options(precondition);
+    return Bodies.bytes(context(), RequestLimits.BODY_BYTES_MAX)
+        .flatMap(data -> tree.put(call, node, Bytes.wrap(data), options, precondition));
   }
 
   @DELETE
-  @Produces(MediaType.APPLICATION_JSON)
   @Path("{path:.*}")
-  @Parameter(name = RECURSIVE, in = ParameterIn.QUERY)
-  @Operation(
-      operationId = "deleteNode",
-      summary = "Deletes a node, or its whole subtree with ?recursive")
-  @Fenced
-  public Uni<HttpResult> delete(@Context RoutingContext context) {
-    dev.muster.core.Path path = path(context);
-    boolean recursive = Query.of(context, Set.of(RECURSIVE)).flag(RECURSIVE);
-    Demand demand = TreeWrites.demand(EntityTag.condition(context));
-    if (demand instanceof Demand.Absent) {
+  @Operation(operationId = "deleteNode", summary = "Delete a node or a subtree")
+  @Performs(Action.NODE_DELETE)
+  @Accepts({ApiHeader.IF_MATCH, ApiHeader.FENCE})
+  public Uni<Versioned<NodeDeleted>> delete(
+      @BeanParam NodePath path,
+      @Parameter(description = "Also deletes the descendants") @RestQuery boolean recursive) {
+    Precondition precondition = precondition();
+    if (precondition instanceof Precondition.Absent) {
       throw new ServiceException(
           ErrorCode.INVALID_HEADER, "'If-None-Match: *' cannot be used with DELETE.");
     }
-    RawTree fenced = fencing.over(context, null, tree, tree::over);
-    return Uni.createFrom()
-        .completionStage(() -> fenced.delete(path, recursive, demand))
-        .map(
-            gone ->
-                HttpResult.of(200)
-                    .withRevision(gone.revision())
-                    .withJson(Map.of("path", gone.path().toString(), "revision", gone.revision())));
-  }
-
-  private static dev.muster.core.Path path(RoutingContext context) {
-    RequestPath request = RequestPath.of(context);
-    return request.segments().size() == FIRST
-        ? dev.muster.core.Path.ROOT
-        : dev.muster.core.Path.of("/" + request.from(FIRST));
+    return tree.delete(call(), path.parse(), recursive, precondition);
   }
 }

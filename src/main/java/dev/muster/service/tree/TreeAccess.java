@@ -1,0 +1,74 @@
+package dev.muster.service.tree;
+
+import dev.muster.access.Address;
+import dev.muster.access.TreeAddresses;
+import dev.muster.access.Users;
+import dev.muster.access.Verb;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.review.ChangeRequest;
+import dev.muster.core.Acl;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.service.Addresses;
+import dev.muster.service.Permission;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The permissions and confidentiality rules for every protocol that exposes tree nodes. */
+public final class TreeAccess {
+  /** Holds the server's own data, including tokens, roles and the audit trail. */
+  private static final Path INTERNAL = Path.of("/muster");
+
+  private TreeAccess() {}
+
+  /** Returns the permission needed to read or write a node. */
+  static Permission toUse(Verb verb, Path path) {
+    return path.isAtOrUnder(INTERNAL)
+        ? new Permission(Verb.ADMIN, Address.ALL)
+        : new Permission(verb, TreeAddresses.of(path.segments()));
+  }
+
+  /** Returns the permission needed to learn that a node has changed. Events carry no data. */
+  static Permission toSeeEvent(Path path) {
+    List<String> segments = path.segments();
+    if (path.depth() < 2 || !path.isAtOrUnder(INTERNAL)) {
+      return read(TreeAddresses.of(segments));
+    }
+    return switch (path.segment(1)) {
+      case "access", "secrets" -> new Permission(Verb.ADMIN, Address.of("access"));
+      case "audit" -> new Permission(Verb.ADMIN, Address.of("audit"));
+      case "namespaces" -> new Permission(null, inNamespaces(path));
+      case "coordination" -> read(inNamespaces(path));
+      case "schemas", "rollouts", "deliveries" -> read(TreeAddresses.ofItem(segments, 2));
+      case "change-requests" ->
+          read(path.depth() < 3 ? Addresses.NAMESPACES : Addresses.configs(path.segment(2)));
+      default -> read(Address.of("cluster"));
+    };
+  }
+
+  private static Permission read(Address on) {
+    return new Permission(Verb.READ, on);
+  }
+
+  /** Maps {@code /muster/BRANCH/a/b} to {@code /namespaces/a/b}. */
+  private static Address inNamespaces(Path path) {
+    List<String> segments = new ArrayList<>(path.segments().subList(1, path.depth()));
+    segments.set(0, TreeAddresses.NAMESPACES);
+    return new Address(segments);
+  }
+
+  /**
+   * Returns whether the node holds a secret item, or one of its releases, rollouts or drafts. No
+   * caller may read such data raw.
+   */
+  public static boolean holdsSecret(State state, Path path, Node node) {
+    return ItemMetadata.isSecret(node.attributes()) || ChangeRequest.holdsSecret(state, path, node);
+  }
+
+  /** Omits ACLs and the attributes of users, both of which contain password hashes. */
+  static Map<String, String> visibleAttributes(Path path, Node node) {
+    return path.isAtOrUnder(Users.PATH) ? Map.of() : node.attributes().minus(Acl.ATTRIBUTE);
+  }
+}

@@ -1,0 +1,206 @@
+package dev.muster.service.tree;
+
+import dev.muster.access.Address;
+import dev.muster.access.Verb;
+import dev.muster.config.Precondition;
+import dev.muster.config.secret.DataKeys;
+import dev.muster.core.Bytes;
+import dev.muster.core.Event;
+import dev.muster.core.Life;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.Cursor;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.Permission;
+import dev.muster.service.ServiceException;
+import dev.muster.service.ServiceOperation;
+import dev.muster.service.Versioned;
+import dev.muster.service.discovery.InstanceMasking;
+import dev.muster.service.tree.TreeViews.BasicStat;
+import dev.muster.service.tree.TreeViews.NodeChildren;
+import dev.muster.service.tree.TreeViews.NodeData;
+import dev.muster.service.tree.TreeViews.NodeDeleted;
+import dev.muster.service.tree.TreeViews.NodeEvent;
+import dev.muster.service.tree.TreeViews.NodeStat;
+import dev.muster.service.tree.TreeViews.NodeSummary;
+import dev.muster.service.tree.TreeViews.NodeWritten;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.ChangeStream;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.StateQuery;
+import dev.muster.service.watch.StreamEvent;
+import dev.muster.service.watch.WatchPoint;
+import dev.muster.session.Sessions;
+import dev.muster.tree.Demand;
+import dev.muster.tree.RawTree;
+import dev.muster.tree.Wish;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and watches any node, and writes the nodes outside the reserved branches. */
+@Singleton
+public class TreeService {
+  private final RawTree tree;
+  private final Sessions sessions;
+  private final BlockingQueries queries;
+
+  TreeService(RawTree tree, Sessions sessions, BlockingQueries queries) {
+    this.tree = tree;
+    this.sessions = sessions;
+    this.queries = queries;
+  }
+
+  /**
+   * How to create a node that does not exist yet.
+   *
+   * @param life null for a persistent node
+   * @param sessionSecret proves ownership of an ephemeral node's session
+   * @param parents whether to create missing ancestors
+   */
+  public record CreateOptions(
+      @Nullable Life life, String sessionSecret, boolean sequential, boolean parents) {
+    Action action() {
+      return sequential || life instanceof Life.Ephemeral || life instanceof Life.Ttl
+          ? Action.TRANSIENT_NODE_PUT
+          : Action.NODE_PUT;
+    }
+  }
+
+  /** Reads a node's data. Fails for secrets and encryption keys, whatever the caller's roles. */
+  public Uni<Versioned<NodeData>> data(Call call, Path path, ReadOptions options) {
+    return poll(call, options, WatchPoint.node(path), state -> observeData(call, state, path));
+  }
+
+  private static Observation<NodeData> observeData(Call call, State state, Path path) {
+    if (path.isAtOrUnder(DataKeys.ALL)) {
+      throw new ServiceException(
+          ErrorCode.NOT_ALLOWED, "Encryption keys cannot be read through the API.");
+    }
+    Node node = state.tree().find(path);
+    if (node == null) {
+      return absent(path);
+    }
+    if (TreeAccess.holdsSecret(state, path, node)) {
+      throw new ServiceException(
+          ErrorCode.NOT_ALLOWED,
+          path
+              + " holds a secret. Read it through the configuration API, with the reveal permission.");
+    }
+    return Observation.of(
+        node.stat().modifiedRevision(),
+        () ->
+            new NodeData(InstanceMasking.visibleData(call, path, node), BasicStat.of(node.stat())));
+  }
+
+  public Uni<Versioned<NodeStat>> stat(Call call, Path path, ReadOptions options) {
+    return pollSubtree(call, path, options, node -> NodeStat.of(path, node));
+  }
+
+  public Uni<Versioned<NodeChildren>> children(
+      Call call, Path path, Cursor cursor, ReadOptions options) {
+    return pollSubtree(
+        call,
+        path,
+        options,
+        node ->
+            cursor.page(
+                node.children(),
+                NodeSummary::of,
+                (page, next) ->
+                    new NodeChildren(path.toString(), page, node.children().size(), next)));
+  }
+
+  /** Streams the changes that the caller may see. The node need not exist. */
+  public Uni<Versioned<ChangeStream>> watch(
+      Call call, WatchPoint point, ReadOptions options, long after) {
+    ServiceOperation operation =
+        point.equals(WatchPoint.subtree(Path.ROOT))
+            ? call.perform(Action.BROWSE, Address.ALL)
+            : perform(call, Action.READ, Verb.READ, point.path());
+    var stream = new ChangeStream(queries, call, point, event -> ifVisible(call, event));
+    return operation.run(() -> stream.open(options, after, state -> {}));
+  }
+
+  private static @Nullable StreamEvent ifVisible(Call call, Event event) {
+    Permission needed = TreeAccess.toSeeEvent(event.path());
+    return call.may(needed.verb(), needed.on()) ? NodeEvent.of(event) : null;
+  }
+
+  /** Creates a node or sets its data. Writing identical data changes nothing. */
+  public Uni<Versioned<NodeWritten>> put(
+      Call call, Path path, Bytes data, CreateOptions create, Precondition precondition) {
+    var write =
+        new Wish(
+            path, data, create.life(), create.sequential(), create.parents(), demand(precondition));
+    return perform(call, create.action(), Verb.WRITE, path)
+        .submit(
+            () -> {
+              RawTree fenced = call.fenced(tree, tree::over);
+              return create.life() instanceof Life.Ephemeral ephemeral
+                  ? sessions
+                      .authenticate(ephemeral.session(), create.sessionSecret())
+                      .thenCompose(session -> fenced.put(write))
+                  : fenced.put(write);
+            },
+            TreeService::written);
+  }
+
+  private static Versioned<NodeWritten> written(RawTree.Written write) {
+    long version = write.stat().modifiedRevision();
+    var node = new NodeWritten(write.path().toString(), version, BasicStat.of(write.stat()));
+    return Versioned.at(write.revision(), node).withVersion(version).createdIf(write.created());
+  }
+
+  public Uni<Versioned<NodeDeleted>> delete(
+      Call call, Path path, boolean recursive, Precondition precondition) {
+    return perform(call, Action.NODE_DELETE, Verb.WRITE, path)
+        .submit(
+            () -> call.fenced(tree, tree::over).delete(path, recursive, demand(precondition)),
+            done ->
+                Versioned.at(done.revision(), new NodeDeleted(path.toString(), done.revision())));
+  }
+
+  private <T> Uni<Versioned<T>> pollSubtree(
+      Call call, Path path, ReadOptions options, Function<Node, T> view) {
+    StateQuery<T> query =
+        state -> {
+          Node node = state.tree().find(path);
+          return node == null ? absent(path) : Observation.ofSubtree(node, () -> view.apply(node));
+        };
+    return poll(call, options, WatchPoint.subtree(path), query);
+  }
+
+  private <T> Uni<Versioned<T>> poll(
+      Call call, ReadOptions options, WatchPoint point, StateQuery<T> query) {
+    return perform(call, Action.READ, Verb.READ, point.path())
+        .run(() -> queries.poll(call, options, point, query));
+  }
+
+  private static ServiceOperation perform(Call call, Action action, Verb verb, Path path) {
+    Permission needed = TreeAccess.toUse(verb, path);
+    return call.perform(action).requiring(needed.verb(), needed.on());
+  }
+
+  private static <T> Observation<T> absent(Path path) {
+    return Observation.absent(
+        () -> new ServiceException(ErrorCode.UNKNOWN_NODE, "Node " + path + " does not exist."));
+  }
+
+  private static Demand demand(Precondition precondition) {
+    if (precondition instanceof Precondition.Modified modified) {
+      return new Demand.Modified(modified.revision());
+    }
+    if (precondition instanceof Precondition.Absent) {
+      return new Demand.Absent();
+    }
+    return precondition instanceof Precondition.Present
+        ? new Demand.Present()
+        : new Demand.Nothing();
+  }
+}

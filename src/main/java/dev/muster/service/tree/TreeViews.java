@@ -1,0 +1,134 @@
+package dev.muster.service.tree;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.muster.core.Bytes;
+import dev.muster.core.Event;
+import dev.muster.core.Life;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.Stat;
+import dev.muster.service.Seconds;
+import dev.muster.service.watch.StreamEvent;
+import dev.muster.session.SessionId;
+import java.util.List;
+import java.util.Map;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** The results of {@link TreeService}. */
+public final class TreeViews {
+  private TreeViews() {}
+
+  public record NodeLifetime(
+      @Schema(enumeration = {"persistent", "ephemeral", "ttl", "container"}) String kind,
+      @Nullable String session,
+      @Nullable Number ttlSeconds) {
+    static NodeLifetime of(Life life) {
+      if (life instanceof Life.Ephemeral ephemeral) {
+        return new NodeLifetime("ephemeral", SessionId.format(ephemeral.session()), null);
+      }
+      if (life instanceof Life.Ttl ttl) {
+        return new NodeLifetime("ttl", null, Seconds.ofMillis(ttl.ttlMillis()));
+      }
+      return new NodeLifetime(
+          life instanceof Life.Container ? "container" : "persistent", null, null);
+    }
+  }
+
+  public record BasicStat(
+      long createdRevision,
+      long createdMillis,
+      long modifiedRevision,
+      long modifiedMillis,
+      long childrenRevision,
+      long childrenMillis,
+      long version,
+      long attributesVersion,
+      long childrenCreated,
+      @JsonUnwrapped NodeLifetime lifetime) {
+    static BasicStat of(Stat stat) {
+      return new BasicStat(
+          stat.createdRevision(),
+          stat.createdMillis(),
+          stat.modifiedRevision(),
+          stat.modifiedMillis(),
+          stat.childrenRevision(),
+          stat.childrenMillis(),
+          stat.version(),
+          stat.attributesVersion(),
+          stat.childrenCreated(),
+          NodeLifetime.of(stat.life()));
+    }
+  }
+
+  public record NodeStat(
+      String path,
+      @JsonUnwrapped BasicStat stat,
+      long subtreeRevision,
+      long bytes,
+      long children,
+      Map<String, String> attributes) {
+    static NodeStat of(Path path, Node node) {
+      return new NodeStat(
+          path.toString(),
+          BasicStat.of(node.stat()),
+          node.stat().subtreeRevision(),
+          node.data().length(),
+          node.children().size(),
+          TreeAccess.visibleAttributes(path, node));
+    }
+  }
+
+  public record NodeSummary(
+      String name,
+      long modifiedRevision,
+      long version,
+      long bytes,
+      long children,
+      @JsonUnwrapped NodeLifetime lifetime) {
+    static NodeSummary of(String name, Node node) {
+      return new NodeSummary(
+          name,
+          node.stat().modifiedRevision(),
+          node.stat().version(),
+          node.data().length(),
+          node.children().size(),
+          NodeLifetime.of(node.stat().life()));
+    }
+  }
+
+  /** A change to a node. A deleted node has no version or size. */
+  public record NodeEvent(
+      String path,
+      long revision,
+      @Nullable Integer version,
+      @Nullable Integer bytes,
+      @JsonUnwrapped NodeLifetime lifetime) {
+    static StreamEvent of(Event event) {
+      Node node = event.node();
+      boolean deleted = event.type() == Event.Type.DELETED;
+      return new StreamEvent(
+          switch (event.type()) {
+            case CREATED -> "created";
+            case DATA_CHANGED -> "changed";
+            case ATTRIBUTES_CHANGED -> "attributes";
+            case DELETED -> "deleted";
+          },
+          new NodeEvent(
+              event.path().toString(),
+              event.revision(),
+              deleted ? null : node.stat().version(),
+              deleted ? null : node.data().length(),
+              NodeLifetime.of(node.stat().life())));
+    }
+  }
+
+  public record NodeData(Bytes data, BasicStat stat) {}
+
+  public record NodeChildren(
+      String path, List<NodeSummary> children, long total, @Nullable String next) {}
+
+  public record NodeWritten(String path, long revision, BasicStat stat) {}
+
+  public record NodeDeleted(String path, long revision) {}
+}

@@ -1,0 +1,43 @@
+package dev.muster.service.tree;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.muster.access.Address;
+import dev.muster.access.Verb;
+import dev.muster.core.Path;
+import dev.muster.service.Permission;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TreeAccessTest {
+  @ParameterizedTest
+  @CsvSource({
+    "/app/x,                            READ,  /tree/app/x",
+    "/config/x/a/b,                     READ,  /namespaces/x/configs/a/b",
+    "/history/x/a%2Fb/r,                READ,  /namespaces/x/configs/a/b/r",
+    "/muster/schemas/x/a%2Fb,           READ,  /namespaces/x/configs/a/b",
+    "/muster/coordination/x/locks/a/q,  READ,  /namespaces/x/locks/a/q",
+    "/muster/coordination,              READ,  /namespaces",
+    "/muster/namespaces/x,              ,      /namespaces/x",
+    "/muster/access/tokens/ci,          ADMIN, /access",
+    "/muster/audit/records/r,           ADMIN, /audit",
+    "/muster/leader,                    READ,  /cluster",
+  })
+  void eventsNeedPermissionOnWhatChanged(String path, Verb verb, String on) {
+    assertEquals(new Permission(verb, Address.parse(on)), TreeAccess.toSeeEvent(Path.of(path)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/, READ, /",
+    "/config, READ, /namespaces",
+    "/history, READ, /namespaces",
+    "/services/x/y/i, READ, /namespaces/x/services/y/i",
+    "/muster, ADMIN, /",
+    "/muster/access/tokens, ADMIN, /"
+  })
+  void readsNeedPermissionOnWhatTheNodeStores(String path, Verb verb, String on) {
+    assertEquals(
+        new Permission(verb, Address.parse(on)), TreeAccess.toUse(Verb.READ, Path.of(path)));
+  }
+}
