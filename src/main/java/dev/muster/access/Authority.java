@@ -1,10 +1,11 @@
 package dev.muster.access;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.core.Node;
 import dev.muster.core.State;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -12,10 +13,9 @@ import org.jspecify.annotations.Nullable;
  * Decides who may do what, for all doors: what no role of theirs gives is denied. From any thread.
  */
 public final class Authority {
-  /** Roles as they were read last; a node that is not the same any more is read again. */
-  private final ConcurrentHashMap<String, Known> known = new ConcurrentHashMap<>();
-
-  private record Known(Node node, Role role) {}
+  /** Parsed roles by node identity. An entry is dropped once its node is unreachable. */
+  private final Cache<Node, Role> roles =
+      Caffeine.newBuilder().executor(Runnable::run).weakKeys().build();
 
   /**
    * A decision, with its reason.
@@ -82,21 +82,11 @@ public final class Authority {
     return null;
   }
 
-  /** As {@link Roles#find}, read once for as long as it stays what it is. */
   private @Nullable Role find(State state, String name) {
-    Known last = known.get(name);
+
     Node node = state.tree().find(Roles.PATH.child(name));
-    if (node == null) {
-      return Roles.find(state, name);
-    }
-    if (last != null && last.node == node) {
-      return last.role;
-    }
-    if (known.size() >= 2 * AccessLimits.ROLES_MAX) {
-      known.clear(); // of those that are gone
-    }
-    Role role = Role.of(name, node);
-    known.put(name, new Known(node, role));
-    return role;
+    return node == null
+        ? Roles.find(state, name)
+        : roles.get(node, stored -> Role.of(name, stored));
   }
 }

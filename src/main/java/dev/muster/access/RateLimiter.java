@@ -1,11 +1,12 @@
 package dev.muster.access;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.core.Node;
 import dev.muster.core.State;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.ConsumptionProbe;
 import java.time.Duration;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,20 +19,18 @@ public final class RateLimiter {
   private record Key(Rate rate, Object whose) {}
 
   /** All of them, for as long as the settings are the same. */
-  private record Buckets(@Nullable Node settings, ConcurrentHashMap<Key, Bucket> byKey) {
+  private record Buckets(@Nullable Node settings, Cache<Key, Bucket> byKey) {
     Buckets(@Nullable Node settings) {
-      this(settings, new ConcurrentHashMap<>());
+      this(
+          settings,
+          Caffeine.newBuilder()
+              .executor(Runnable::run)
+              .maximumSize(AccessLimits.RATED_MAX)
+              .build());
     }
 
     Bucket of(Key key) {
-      Bucket known = byKey.get(key);
-      if (known != null) {
-        return known;
-      }
-      if (byKey.size() >= AccessLimits.RATED_MAX) {
-        byKey.clear(); // most are of those that have not asked for long
-      }
-      return byKey.computeIfAbsent(key, each -> full(each.rate.perSecond(settings)));
+      return byKey.get(key, each -> full(each.rate.perSecond(settings)));
     }
 
     private static Bucket full(long perSecond) {

@@ -1,5 +1,7 @@
 package dev.muster.access;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
 import dev.muster.core.Guard;
@@ -7,8 +9,6 @@ import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.ledger.Ledger;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Notes when something was last used; not each time, for every note is an entry of the log. */
 final class Uses {
@@ -17,7 +17,8 @@ final class Uses {
   private final Ledger ledger;
 
   /** When it was last tried to note a use. */
-  private final Map<Path, Long> noted = new ConcurrentHashMap<>();
+  private final Cache<Path, Long> noted =
+      Caffeine.newBuilder().executor(Runnable::run).maximumSize(AccessLimits.TOKENS_MAX).build();
 
   Uses(Ledger ledger) {
     this.ledger = ledger;
@@ -29,13 +30,11 @@ final class Uses {
     if (lastUsed != null && now - Long.parseLong(lastUsed) < AccessLimits.LAST_USED_MILLIS) {
       return;
     }
-    Long last = noted.get(path);
+    Long last = noted.getIfPresent(path);
     if (last != null && now - last < AccessLimits.LAST_USED_RETRY_MILLIS) {
       return;
     }
-    if (noted.size() >= AccessLimits.TOKENS_MAX) {
-      noted.clear(); // of those that are gone
-    }
+
     noted.put(path, now);
     var unused =
         ledger.submit(

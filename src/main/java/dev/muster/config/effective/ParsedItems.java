@@ -1,19 +1,17 @@
 package dev.muster.config.effective;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.config.item.Content;
 import dev.muster.core.Bytes;
 import dev.muster.core.Node;
 import dev.muster.format.Format;
 import dev.muster.format.parse.Document;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Items as they were parsed, kept by the identity of their immutable contents, those used last;
- * bounded by {@link EffectiveLimits#PARSED_ENTRIES_MAX} and {@link
- * EffectiveLimits#PARSED_BYTES_MAX}. For any thread; two that miss the same may each parse it.
+ * Caches parsed items by the identity of their content. Parsing holds no lock, so an event loop
+ * never waits for a worker, and two threads may parse the same item.
  */
 final class ParsedItems {
   /** The same bytes, not equal ones: comparing must not cost what parsing does. */
@@ -51,16 +49,21 @@ final class ParsedItems {
     }
   }
 
-  /** Guarded by itself; the one used last at the end. */
-  private final Map<Key, ParsedItem> kept = new LinkedHashMap<>(16, 0.75f, true);
+  /** A minimum weight also bounds the number of entries. */
+  private static final long WEIGHT_MIN =
+      EffectiveLimits.PARSED_BYTES_MAX / EffectiveLimits.PARSED_ENTRIES_MAX;
 
-  private long keptBytes;
+  private final Cache<Key, ParsedItem> cache =
+      Caffeine.newBuilder()
+          .executor(Runnable::run)
+          .maximumWeight(EffectiveLimits.PARSED_BYTES_MAX)
+          .weigher(
+              (Key key, ParsedItem item) -> (int) Math.max(WEIGHT_MIN, item.extent().keptBytes()))
+          .build();
 
   /** The item parsed, if that is known. */
   @Nullable ParsedItem known(String item, Node node) {
-    synchronized (kept) {
-      return kept.get(Key.of(item, node));
-    }
+    return cache.getIfPresent(Key.of(item, node));
   }
 
   /** The item parsed, for once: what nobody has asked for since is not kept. */
@@ -98,17 +101,7 @@ final class ParsedItems {
       return known;
     }
     ParsedItem parsed = ParsedItem.of(item, Content.of(node));
-    synchronized (kept) {
-      if (kept.put(Key.of(item, node), parsed) == null) {
-        keptBytes += parsed.extent().keptBytes();
-      }
-      Iterator<ParsedItem> oldest = kept.values().iterator();
-      while (kept.size() > EffectiveLimits.PARSED_ENTRIES_MAX
-          || keptBytes > EffectiveLimits.PARSED_BYTES_MAX) {
-        keptBytes -= oldest.next().extent().keptBytes();
-        oldest.remove();
-      }
-    }
+    cache.put(Key.of(item, node), parsed);
     return parsed;
   }
 }

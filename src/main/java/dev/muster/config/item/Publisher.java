@@ -112,7 +112,7 @@ public final class Publisher {
     Outcome.@Nullable Refused fault = ContentValidator.syntax(item, content);
     return fault != null
         ? fault
-        : checks.schemas(namespace, item, Schemas.covering(state, namespace, item), content);
+        : checks.schemas(item, Schemas.covering(state, namespace, item), content);
   }
 
   /** See {@link Configs#validateImported}. */
@@ -125,7 +125,7 @@ public final class Publisher {
     Outcome.@Nullable Refused fault = ContentValidator.syntaxUnlessBlank(item, content);
     return fault != null
         ? fault
-        : checks.schemas(namespace, item, Schemas.covering(state, namespace, item), content);
+        : checks.schemas(item, Schemas.covering(state, namespace, item), content);
   }
 
   private static void checkLimits(
@@ -286,7 +286,7 @@ public final class Publisher {
             : null;
     return fault != null || edition.check() == Edit.Check.NOTHING
         ? fault
-        : checks.schemas(request.namespace, request.item, schemas, edition.content());
+        : checks.schemas(request.item, schemas, edition.content());
   }
 
   private static Writes.Decision unchanged(Request request, Node item) {

@@ -1,11 +1,13 @@
 package dev.muster.config.schema;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.Outcome;
 import dev.muster.config.item.Content;
 import dev.muster.config.schema.Schemas.Schema;
 import dev.muster.config.schema.Schemas.Scope;
-import dev.muster.core.Node;
+import dev.muster.core.Bytes;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.Problem;
@@ -13,8 +15,6 @@ import dev.muster.format.parse.Documents;
 import dev.muster.format.parse.Syntax;
 import dev.muster.format.schema.SchemaCheck;
 import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -49,12 +49,18 @@ public final class ContentValidator {
     }
   }
 
-  private record Compiled(Node node, SchemaCheck check) {}
+  /** A minimum weight also bounds the number of entries. */
+  private static final int WEIGHT_MIN =
+      (int) (ConfigLimits.COMPILED_BYTES_MAX / ConfigLimits.COMPILED_SCHEMAS_MAX);
 
-  /** By target and namespace, the one used last at the end. Guarded by itself. */
-  private final Map<String, Compiled> compiled = new LinkedHashMap<>(16, 0.75f, true);
-
-  private long compiledBytes;
+  /** Compiled schemas by the identity of their source. */
+  private final LoadingCache<Bytes, SchemaCheck> compiled =
+      Caffeine.newBuilder()
+          .executor(Runnable::run)
+          .weakKeys()
+          .maximumWeight(ConfigLimits.COMPILED_BYTES_MAX)
+          .weigher((Bytes source, SchemaCheck check) -> Math.max(WEIGHT_MIN, source.length()))
+          .build(source -> SchemaCheck.compile(source.array()));
 
   // ---- syntax
 
@@ -84,12 +90,11 @@ public final class ContentValidator {
   // ---- schemas
 
   /** Why the content violates a schema that covers it; absent if it satisfies all. */
-  public Outcome.@Nullable Refused schemas(
-      String namespace, String item, List<Schema> covering, Content content) {
+  public Outcome.@Nullable Refused schemas(String item, List<Schema> covering, Content content) {
     List<Violation> violations = new ArrayList<>();
     Reading reading = new Reading(item, content);
     for (Schema schema : covering) {
-      violations.addAll(violations(schema, compiled(namespace, schema), reading));
+      violations.addAll(violations(schema, compiled.get(schema.node().data()), reading));
     }
     if (violations.isEmpty()) {
       return null;
@@ -140,32 +145,5 @@ public final class ContentValidator {
 
   private static Violation of(Schema schema, SchemaCheck.Violation found) {
     return new Violation(schema.target(), found.pointer(), found.line(), found.message());
-  }
-
-  private SchemaCheck compiled(String namespace, Schema schema) {
-    String key = namespace + '/' + schema.target();
-    synchronized (compiled) {
-      Compiled known = compiled.get(key);
-      if (known != null && known.node == schema.node()) {
-        return known.check;
-      }
-    }
-    // Several threads may do so at once; each result is as good as another.
-    SchemaCheck check = SchemaCheck.compile(schema.node().data().array());
-    synchronized (compiled) {
-      Compiled before = compiled.put(key, new Compiled(schema.node(), check));
-      compiledBytes += schema.node().data().length() - bytes(before);
-      Iterator<Compiled> oldest = compiled.values().iterator();
-      while (compiled.size() > ConfigLimits.COMPILED_SCHEMAS_MAX
-          || compiledBytes > ConfigLimits.COMPILED_BYTES_MAX) {
-        compiledBytes -= bytes(oldest.next());
-        oldest.remove();
-      }
-    }
-    return check;
-  }
-
-  private static long bytes(@Nullable Compiled kept) {
-    return kept == null ? 0 : kept.node.data().length();
   }
 }
