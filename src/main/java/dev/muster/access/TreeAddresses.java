@@ -24,12 +24,15 @@ public final class TreeAddresses {
       case "config" -> in(path, 1, CONFIGS, path);
       case "history" -> ofItem(path, 1);
       case SERVICES -> in(path, 1, SERVICES, path);
-      default -> {
-        List<String> address = new ArrayList<>(List.of("tree"));
-        address.addAll(path);
-        yield new Address(address);
-      }
+      default -> plain(path);
     };
+  }
+
+  /** Returns the address of a node that belongs to no namespace. */
+  public static Address plain(List<String> path) {
+    List<String> address = new ArrayList<>(List.of("tree"));
+    address.addAll(path);
+    return new Address(address);
   }
 
   /**

@@ -1,14 +1,14 @@
 package dev.muster.boot;
 
 import dev.muster.access.Admittance;
-import dev.muster.access.Authority;
-import dev.muster.access.Holders;
 import dev.muster.access.Tokens;
-import dev.muster.audit.Journal;
 import dev.muster.ledger.Ledger;
-import dev.muster.protocol.zookeeper.Visitors;
 import dev.muster.protocol.zookeeper.ZooKeeperServer;
 import dev.muster.protocol.zookeeper.ZooKeeperSettings;
+import dev.muster.service.Policy;
+import dev.muster.service.access.AuthenticationService;
+import dev.muster.service.znode.ZnodeAuthenticator;
+import dev.muster.service.znode.ZnodeService;
 import dev.muster.session.Sessions;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -46,30 +46,31 @@ class ZooKeeperProducer {
   @Produces
   @Singleton
   ZooKeeper zooKeeper(
-      MusterConfig config, Vertx vertx, Ledger ledger, Sessions sessions, Visitors visitors) {
+      MusterConfig config,
+      Vertx vertx,
+      Ledger ledger,
+      Sessions sessions,
+      ZnodeAuthenticator authenticator) {
     MusterConfig.ZooKeeper door = config.zookeeper();
     if (!door.enabled()) {
       return new ZooKeeper(null);
     }
     try {
-      return new ZooKeeper(
-          new ZooKeeperServer(
-              vertx,
-              ledger,
-              sessions,
-              visitors,
-              ZooKeeperSettings.of(
-                  door.address(),
-                  door.port().orElse(USUAL_PORT),
-                  door.tick(),
-                  door.minSessionTimeout(),
-                  door.maxSessionTimeout(),
-                  door.requestBytes(),
-                  door.connectionsPerAddress(),
-                  door.superUser(),
-                  door.quotas(),
-                  door.readOnlyMode(),
-                  door.words())));
+      ZooKeeperSettings settings =
+          ZooKeeperSettings.of(
+              door.address(),
+              door.port().orElse(USUAL_PORT),
+              door.tick(),
+              door.minSessionTimeout(),
+              door.maxSessionTimeout(),
+              door.requestBytes(),
+              door.connectionsPerAddress(),
+              door.superUser(),
+              door.quotas(),
+              door.readOnlyMode(),
+              door.words());
+      var znodes = new ZnodeService(ledger, sessions, authenticator, settings.enforcesQuotas());
+      return new ZooKeeper(new ZooKeeperServer(vertx, znodes, settings));
     } catch (IllegalArgumentException wrong) {
       throw StartFailures.wrongConfiguration(wrong);
     }
@@ -77,25 +78,15 @@ class ZooKeeperProducer {
 
   @Produces
   @Singleton
-  Visitors visitors(
+  ZnodeAuthenticator authenticator(
       MusterConfig config,
       Admittance admittance,
-      Ledger ledger,
-      Tokens tokens,
-      Holders holders,
-      Authority authority,
-      Journal journal) {
-    return new Visitors(
-        ledger,
-        tokens,
-        holders,
-        authority,
-        Exposure.trustsAllAt(config.zookeeper().address(), admittance),
-        refused -> {
-          if (journal.admits(refused.outcome(), refused.from())) {
-            var unused = journal.record(refused);
-          }
-        });
+      Policy policy,
+      AuthenticationService authentication,
+      Tokens tokens) {
+    boolean trusted = Exposure.trustsAllAt(config.zookeeper().address(), admittance);
+    return new ZnodeAuthenticator(
+        policy, authentication, tokens, trusted, config.zookeeper().superUser());
   }
 
   void start(

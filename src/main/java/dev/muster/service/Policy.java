@@ -4,6 +4,7 @@ import dev.muster.access.Address;
 import dev.muster.access.Authority;
 import dev.muster.access.Holder;
 import dev.muster.access.Identity;
+import dev.muster.access.Rights;
 import dev.muster.access.Verb;
 import dev.muster.audit.Journal;
 import dev.muster.ledger.Ledger;
@@ -40,12 +41,14 @@ public class Policy {
   }
 
   void require(Identity who, Permission permission) {
-    if (allows(who, permission)) {
-      return;
+    if (!allows(who, permission)) {
+      throw denial(who, permission);
     }
-    Verb verb = permission.verb();
+  }
 
-    throw new ServiceException(ErrorCode.NOT_ALLOWED, explainDenial(who, verb, permission.on()))
+  ServiceException denial(Identity who, Permission permission) {
+    Verb verb = permission.verb();
+    return new ServiceException(ErrorCode.NOT_ALLOWED, explainDenial(who, verb, permission.on()))
         .with("verb", verb == null ? "anything" : verb.text())
         .with("on", permission.on().toString());
   }
@@ -64,6 +67,10 @@ public class Policy {
         ? "'%s' has no permissions on %s.".formatted(who.name(), on)
         : "Permission denied for '%s'. %s"
             .formatted(who.name(), authority.explain(ledger.local(), who, verb, on).why());
+  }
+
+  Rights rights(Identity who) {
+    return authority.rights(ledger.local(), who);
   }
 
   void checkRateLimit(Caller caller, Action action, Address on) {

@@ -1,10 +1,10 @@
 package dev.muster.protocol.zookeeper;
 
 import dev.muster.access.ClientCertificate;
-import dev.muster.access.Identity;
-import dev.muster.core.Acl;
-import dev.muster.core.Session;
-import dev.muster.core.State;
+import dev.muster.service.znode.WatchEvent;
+import dev.muster.service.znode.ZnodeCaller;
+import dev.muster.service.znode.ZnodeClient;
+import dev.muster.service.znode.ZnodeSession;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
@@ -15,21 +15,20 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.zookeeper.proto.AuthPacket;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client's connection. Everything happens on its event loop, but for what {@link
- * Watches.Watcher} says and the completion of writes.
+ * One client's connection. Everything runs on its event loop, except the {@link ZnodeClient}
+ * callbacks and the completion of writes.
  */
-final class Connection implements Reads.Caller {
+final class Connection implements ZnodeClient {
   private static final Logger LOG = Logger.getLogger(Connection.class);
 
   /** A busy client's signs of life are passed on no more often. */
   private static final long TELL_MILLIS = 200;
 
-  private final ServerContext door;
+  private final ServerContext server;
   private final NetSocket socket;
   private final Context context;
   private final FrameReader frames;
@@ -39,9 +38,8 @@ final class Connection implements Reads.Caller {
   private final AtomicBoolean isAwake = new AtomicBoolean();
   private final boolean isReadOnly;
 
-  private volatile Credentials credentials;
-  private volatile Visitor visitor;
-  private volatile @Nullable Held held;
+  private final ZnodeCaller caller;
+  private volatile @Nullable ZnodeSession session;
   private volatile long heardAtMillis;
   private long toldAtMillis;
 
@@ -54,26 +52,18 @@ final class Connection implements Reads.Caller {
   /** For the sweeper alone. */
   private boolean seemedLost;
 
-  /**
-   * The session that the connection speaks for.
-   *
-   * @param holder see {@link dev.muster.core.Session#holder}
-   */
-  record Held(long session, long holder, int timeoutMillis) {}
-
-  Connection(ServerContext door, NetSocket socket, Context context, long nowMillis) {
-    this.door = door;
+  Connection(ServerContext server, NetSocket socket, Context context, long nowMillis) {
+    this.server = server;
     this.socket = socket;
     this.context = context;
-    this.frames = new FrameReader(door.settings().frameBytesMax());
-    this.pipeline = new Pipeline(this::wake, door.figures());
-    this.requests = new Requests(door, this, out, pipeline);
+    this.frames = new FrameReader(server.settings().frameBytesMax());
+    this.pipeline = new Pipeline(this::wake, server.stats());
+    this.requests = new Requests(server, this, out, pipeline);
     this.heardAtMillis = nowMillis;
-    this.isReadOnly = door.isReadOnly();
+    this.isReadOnly = server.isReadOnly();
     X509Certificate certificate =
         ClientCertificate.find(socket.isSsl() ? socket.sslSession() : null);
-    this.credentials = Credentials.at(address(), certificate);
-    this.visitor = Visitor.at(address(), certificate, door.visitors());
+    this.caller = server.znodes().connect(address(), certificate);
   }
 
   /** Of the client, with its port. */
@@ -106,8 +96,8 @@ final class Connection implements Reads.Caller {
     return out.answers();
   }
 
-  @Nullable Held held() {
-    return held;
+  @Nullable ZnodeSession session() {
+    return session;
   }
 
   long heardAtMillis() {
@@ -121,12 +111,12 @@ final class Connection implements Reads.Caller {
       return; // it may take a while to be so
     }
     frames.add(data);
-    Held now = held;
+    ZnodeSession now = session;
     if (now != null) { // the greeting has so long as a whole, however it trickles in
-      heardAtMillis = door.nowMillis();
+      heardAtMillis = server.nowMillis();
       if (heardAtMillis - toldAtMillis >= TELL_MILLIS) {
         toldAtMillis = heardAtMillis;
-        door.heard(now.session());
+        server.znodes().sessions().heartbeat(now);
       }
     }
     readOn();
@@ -135,14 +125,14 @@ final class Connection implements Reads.Caller {
   private void readOn() {
     try {
       while (!isClosed && !isBusy()) {
-        if (held == null && isWord(frames.firstFour())) {
+        if (session == null && isWord(frames.firstFour())) {
           return;
         }
         ByteArrayInputStream frame = frames.next();
         if (frame == null) {
           break;
         }
-        if (held == null) {
+        if (session == null) {
           open(frame);
         } else {
           requests.take(frame);
@@ -177,7 +167,7 @@ final class Connection implements Reads.Caller {
 
   private boolean isWord(byte @Nullable [] first) {
     String answer =
-        first == null ? null : door.words().answer(new String(first, StandardCharsets.US_ASCII));
+        first == null ? null : server.words().answer(new String(first, StandardCharsets.US_ASCII));
     if (answer == null) {
       return false;
     }
@@ -191,12 +181,12 @@ final class Connection implements Reads.Caller {
     isWaiting = true;
     var unused =
         handshake
-            .open(door, address(), isReadOnly)
+            .open(server, address(), isReadOnly)
             .whenComplete(
                 (opened, failed) -> context.runOnContext(now -> opened(handshake, opened)));
   }
 
-  private void opened(Handshake handshake, Handshake.@Nullable Opened opened) {
+  private void opened(Handshake handshake, @Nullable ZnodeSession opened) {
     if (isClosed) {
       return;
     }
@@ -204,45 +194,21 @@ final class Connection implements Reads.Caller {
       close(); // there is no majority, or this node is behind: another one may do better
       return;
     }
-    out.raw(handshake.answer(opened, isReadOnly));
-    if (opened.held() == null) {
+    out.raw(handshake.response(opened, isReadOnly));
+    if (opened.equals(ZnodeSession.EXPIRED)) {
       closeBehindAnswers();
       return;
     }
     isWaiting = false;
-    held = opened.held();
-    heardAtMillis = door.nowMillis();
-    door.holds(this, opened.held().session());
+    session = opened;
+    heardAtMillis = server.nowMillis();
+    server.holds(this, opened.id());
     readOn();
   }
 
-  Credentials credentials() {
-    return credentials;
-  }
-
   @Override
-  public Visitor visitor() {
-    return visitor;
-  }
-
-  /**
-   * Remembers what the client has shown.
-   *
-   * @throws RequestException if that is nothing that could be known here
-   */
-  void authenticate(AuthPacket packet) {
-    String token = Credentials.token(packet);
-    if (token == null) {
-      credentials = credentials.and(packet, door.settings());
-      return;
-    }
-    Visitor shown = visitor.showing(token);
-    Identity who = shown.identity();
-    if (who == null) {
-      throw visitor.unknown();
-    }
-    credentials = credentials.and(who);
-    visitor = shown;
+  public ZnodeCaller caller() {
+    return caller;
   }
 
   /** Takes the next request only after something that takes time, and is known then. */
@@ -264,21 +230,16 @@ final class Connection implements Reads.Caller {
   }
 
   @Override
-  public long session() {
-    Held now = held;
-    return now == null ? 0 : now.session();
-  }
-
-  @Override
-  public boolean may(int permissions, Acl acl) {
-    return credentials.may(permissions, acl);
+  public long sessionId() {
+    ZnodeSession now = session;
+    return now == null ? 0 : now.id();
   }
 
   // ---- what is sent
 
   @Override
-  public void tell(long revision, byte[] event) {
-    out.event(revision, event);
+  public void onEvent(long revision, WatchEvent event) {
+    out.event(revision, event.encodeOnce(Jute::event));
     wake();
   }
 
@@ -331,13 +292,13 @@ final class Connection implements Reads.Caller {
   // ---- the end
 
   @Override
-  public void missed() {
+  public void onEventsLost() {
     isClosed = true; // at once: no answer may tell of the state that the events led to
     closeSoon();
   }
 
   /** A bug: its request would stay without an answer, and those behind it too. Any thread. */
-  void failed(RuntimeException unexpected) {
+  private void failed(RuntimeException unexpected) {
     LOG.errorf(unexpected, "Disconnected %s because a request failed unexpectedly", remote());
     closeSoon();
   }
@@ -346,13 +307,12 @@ final class Connection implements Reads.Caller {
    * Whether the connection speaks for its session no more, for the second time that this is asked:
    * an answer may have been on its way.
    */
-  boolean hasLostItsSession(State state) {
-    Held now = held;
+  boolean hasLostItsSession() {
+    ZnodeSession now = session;
     if (now == null || isReadOnly) {
       return false;
     }
-    Session session = state.sessions().get(now.session());
-    boolean isLost = session == null || session.holder() != now.holder();
+    boolean isLost = !server.znodes().sessions().isHeld(now);
     boolean wasLost = seemedLost;
     seemedLost = isLost;
     return isLost && wasLost;
@@ -378,7 +338,7 @@ final class Connection implements Reads.Caller {
   void ended() {
     isClosed = true;
     requests.abandon();
-    door.left(this);
+    server.left(this);
   }
 
   /** At once: the socket's own end would wait until the client has read all that is under way. */

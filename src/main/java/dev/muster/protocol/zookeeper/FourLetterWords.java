@@ -2,9 +2,10 @@ package dev.muster.protocol.zookeeper;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import dev.muster.codec.Version;
-import dev.muster.core.Session;
-import dev.muster.core.State;
 import dev.muster.ledger.ClusterStatus;
+import dev.muster.service.znode.ZnodeCaller;
+import dev.muster.service.znode.ZnodeSession;
+import dev.muster.service.znode.ZnodeSnapshot;
 import java.lang.management.ManagementFactory;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -32,10 +33,10 @@ final class FourLetterWords {
           "conf", "cons", "crst", "dump", "envi", "isro", "mntr", "ruok", "srst", "srvr", "stat",
           "wchc", "wchp", "wchs");
 
-  private final ServerContext door;
+  private final ServerContext server;
 
-  FourLetterWords(ServerContext door) {
-    this.door = door;
+  FourLetterWords(ServerContext server) {
+    this.server = server;
   }
 
   /** Whether something can be allowed. */
@@ -48,15 +49,15 @@ final class FourLetterWords {
     if (!KNOWN.contains(word)) {
       return null;
     }
-    Set<String> allowed = door.settings().words();
+    Set<String> allowed = server.settings().words();
     // By isro, clients of a read-only server look for another one.
-    boolean isNeeded = word.equals("isro") && door.settings().readOnlyMode();
+    boolean isNeeded = word.equals("isro") && server.settings().readOnlyMode();
     if (!isNeeded && !allowed.contains(word) && !allowed.contains(EVERY)) {
       return word + " is not executed because it is not in the whitelist.\n";
     }
     return switch (word) {
       case "ruok" -> "imok";
-      case "isro" -> door.isReadOnly() ? "ro" : "rw";
+      case "isro" -> server.isReadOnly() ? "ro" : "rw";
       case "srvr" -> version() + server();
       case "stat" -> version() + "Clients:\n" + connections(false) + "\n" + server();
       case "cons" -> connections(true) + "\n";
@@ -68,7 +69,7 @@ final class FourLetterWords {
       case "wchc" -> watchesBySession();
       case "wchp" -> watchesByPath();
       default -> {
-        door.figures().reset();
+        server.stats().reset();
         yield word.equals("srst") ? "Server stats reset.\n" : "Connection stats reset.\n";
       }
     };
@@ -78,14 +79,14 @@ final class FourLetterWords {
     return "Zookeeper version: "
         + VERSION
         + ", built on Muster\n"
-        + (door.isReadOnly() ? "READ-ONLY mode; serving only read-only clients\n" : "");
+        + (server.isReadOnly() ? "READ-ONLY mode; serving only read-only clients\n" : "");
   }
 
   private String mode() {
-    if (door.isReadOnly()) {
+    if (server.isReadOnly()) {
       return "read-only";
     }
-    ClusterStatus status = door.ledger().status();
+    ClusterStatus status = server.znodes().clusterStatus();
     if (status.members().size() <= 1) {
       return "standalone";
     }
@@ -93,34 +94,31 @@ final class FourLetterWords {
   }
 
   private String server() {
-    ServerStats figures = door.figures();
-    State state = door.view().state();
+    ServerStats stats = server.stats();
+    ZnodeSnapshot state = server.view().snapshot();
     return String.format(
             Locale.ROOT,
             "Latency min/avg/max: %d/%.4f/%d\n",
-            figures.leastMillis(),
-            figures.averageMillis(),
-            figures.mostMillis())
+            stats.leastMillis(),
+            stats.averageMillis(),
+            stats.mostMillis())
         + "Received: %d\nSent: %d\nConnections: %d\nOutstanding: %d\n"
             .formatted(
-                figures.requests(),
-                figures.answers(),
-                door.connections().size(),
-                figures.outstanding())
+                stats.requests(), stats.answers(), server.connections().size(), stats.outstanding())
         + "Zxid: 0x%x\nMode: %s\nNode count: %d\n"
-            .formatted(state.revision(), mode(), state.tree().root().subtreeNodes());
+            .formatted(state.revision(), mode(), state.totals().nodes());
   }
 
   private String connections(boolean withSessions) {
     StringBuilder text = new StringBuilder();
-    for (Connection connection : door.connections()) {
-      Connection.Held held = connection.held();
+    for (Connection connection : server.connections()) {
+      ZnodeSession session = connection.session();
       text.append(" /").append(connection.remote()).append("[1](");
       long received = connection.received();
       long sent = Math.min(received, connection.sent());
       text.append("queued=%d,recved=%d,sent=%d".formatted(received - sent, received, sent));
-      if (withSessions && held != null) {
-        text.append(",sid=0x%x,to=%d".formatted(held.session(), held.timeoutMillis()));
+      if (withSessions && session != null) {
+        text.append(",sid=0x%x,to=%d".formatted(session.id(), session.timeoutMillis()));
       }
       text.append(")\n");
     }
@@ -128,26 +126,24 @@ final class FourLetterWords {
   }
 
   private String monitor() {
-    ServerStats figures = door.figures();
-    State state = door.view().state();
-    ClusterStatus status = door.ledger().status();
+    ServerStats stats = server.stats();
+    ZnodeSnapshot.Totals totals = server.view().snapshot().totals();
+    ClusterStatus status = server.znodes().clusterStatus();
     Map<String, Object> values = new LinkedHashMap<>();
     values.put("version", VERSION);
     values.put("server_state", mode());
-    values.put("min_latency", figures.leastMillis());
-    values.put("avg_latency", String.format(Locale.ROOT, "%.4f", figures.averageMillis()));
-    values.put("max_latency", figures.mostMillis());
-    values.put("packets_received", figures.requests());
-    values.put("packets_sent", figures.answers());
-    values.put("num_alive_connections", door.connections().size());
-    values.put("outstanding_requests", figures.outstanding());
-    values.put("znode_count", state.tree().root().subtreeNodes());
-    values.put("watch_count", door.view().watching(Watches::count));
-    values.put(
-        "ephemerals_count",
-        state.sessions().values().stream().mapToLong(each -> each.ephemerals().size()).sum());
-    values.put("approximate_data_size", state.tree().root().subtreeBytes());
-    values.put("global_sessions", state.sessions().size());
+    values.put("min_latency", stats.leastMillis());
+    values.put("avg_latency", String.format(Locale.ROOT, "%.4f", stats.averageMillis()));
+    values.put("max_latency", stats.mostMillis());
+    values.put("packets_received", stats.requests());
+    values.put("packets_sent", stats.answers());
+    values.put("num_alive_connections", server.connections().size());
+    values.put("outstanding_requests", stats.outstanding());
+    values.put("znode_count", totals.nodes());
+    values.put("watch_count", server.view().watchCount());
+    values.put("ephemerals_count", totals.ephemerals());
+    values.put("approximate_data_size", totals.bytes());
+    values.put("global_sessions", totals.sessions());
     values.put("uptime", ManagementFactory.getRuntimeMXBean().getUptime());
     if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
       values.put("open_file_descriptor_count", unix.getOpenFileDescriptorCount());
@@ -182,7 +178,7 @@ final class FourLetterWords {
   }
 
   private String configuration() {
-    ZooKeeperSettings settings = door.settings();
+    ZooKeeperSettings settings = server.settings();
     return "clientPort=%d\ntickTime=%d\nmaxClientCnxns=%d\n"
             .formatted(settings.port(), settings.tickMillis(), settings.connectionsPerAddressMax())
         + "minSessionTimeout=%d\nmaxSessionTimeout=%d\n"
@@ -198,37 +194,36 @@ final class FourLetterWords {
   }
 
   private String ephemerals() {
+    ZnodeCaller anonymous = server.znodes().connect("", null);
+    var paths = server.view().snapshot().ephemerals(anonymous);
+    return "Sessions with Ephemerals (%d):\n".formatted(paths.size()) + bySession(paths, ":");
+  }
+
+  private static String bySession(Map<Long, ? extends Iterable<String>> paths, String suffix) {
     StringBuilder text = new StringBuilder();
-    int owners = 0;
-    Visitor anybody = Visitor.at("", null, door.visitors()); // nobody says who asks
-    for (Session session : door.view().state().sessions().values()) {
-      if (!session.ephemerals().isEmpty()) {
-        owners++;
-        text.append("0x%x:\n".formatted(session.id()));
-        session.ephemerals().stream()
-            .filter(anybody::sees)
-            .map(ClientPaths::toClient)
-            .forEach(path -> text.append('\t').append(path).append('\n'));
-      }
-    }
-    return "Sessions with Ephemerals (%d):\n".formatted(owners) + text;
+    paths.forEach(
+        (session, own) -> {
+          text.append("0x%x%s\n".formatted(session, suffix));
+          own.forEach(path -> text.append('\t').append(path).append('\n'));
+        });
+    return text.toString();
   }
 
   private String watches() {
-    return door.view()
-        .watching(
-            watches ->
-                String.format(
-                    Locale.ROOT,
-                    "%d connections watching %d paths\nTotal watches:%d\n",
-                    watches.watchers().size(),
-                    watches.byPath().size(),
-                    watches.count()));
+    Map<String, Set<Long>> sessions = server.view().watchingSessionsByPath();
+    return String.format(
+        Locale.ROOT,
+        "%d connections watching %d paths\nTotal watches:%d\n",
+        sessions.values().stream().flatMap(Set::stream).distinct().count(),
+        sessions.size(),
+        server.view().watchCount());
   }
 
   private String watchesByPath() {
     StringBuilder text = new StringBuilder();
-    sessionsByPath()
+    server
+        .view()
+        .watchingSessionsByPath()
         .forEach(
             (path, sessions) -> {
               text.append(path).append('\n');
@@ -239,34 +234,13 @@ final class FourLetterWords {
 
   private String watchesBySession() {
     Map<Long, Set<String>> paths = new TreeMap<>();
-    sessionsByPath()
+    server
+        .view()
+        .watchingSessionsByPath()
         .forEach(
             (path, sessions) ->
                 sessions.forEach(
                     session -> paths.computeIfAbsent(session, first -> new TreeSet<>()).add(path)));
-    StringBuilder text = new StringBuilder();
-    paths.forEach(
-        (session, watched) -> {
-          text.append("0x%x\n".formatted(session));
-          watched.forEach(path -> text.append('\t').append(path).append('\n'));
-        });
-    return text.toString();
-  }
-
-  private Map<String, Set<Long>> sessionsByPath() {
-    return door.view()
-        .watching(
-            watches -> {
-              Map<String, Set<Long>> sessions = new TreeMap<>();
-              watches
-                  .byPath()
-                  .forEach(
-                      (path, watchers) -> {
-                        Set<Long> ids = new TreeSet<>();
-                        watchers.forEach(watcher -> ids.add(watcher.session()));
-                        sessions.put(path, ids);
-                      });
-              return sessions;
-            });
+    return bySession(paths, "");
   }
 }

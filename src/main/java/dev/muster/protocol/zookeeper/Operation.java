@@ -1,30 +1,27 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.core.Limits;
+import dev.muster.service.znode.CreateMode;
+import dev.muster.service.znode.KeeperCode;
+import dev.muster.service.znode.Transaction;
 import java.io.IOException;
 import org.apache.jute.InputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.proto.CheckVersionRequest;
+import org.apache.zookeeper.proto.Create2Response;
 import org.apache.zookeeper.proto.CreateRequest;
+import org.apache.zookeeper.proto.CreateResponse;
 import org.apache.zookeeper.proto.CreateTTLRequest;
 import org.apache.zookeeper.proto.DeleteRequest;
 import org.apache.zookeeper.proto.GetChildrenRequest;
 import org.apache.zookeeper.proto.GetDataRequest;
 import org.apache.zookeeper.proto.SetACLRequest;
+import org.apache.zookeeper.proto.SetACLResponse;
 import org.apache.zookeeper.proto.SetDataRequest;
+import org.apache.zookeeper.proto.SetDataResponse;
 
-/**
- * One thing that is asked, alone or among others in a multi.
- *
- * @param type of {@link OpCode}
- */
+/** A request with its {@link OpCode}, sent alone or as part of a multi. */
 record Operation(int type, Record request) {
-  /** The flags of a creation ({@code CreateMode} there). */
-  static final int FLAGS_MAX = 6;
 
-  private static final int CONTAINER = 4;
-
-  /** Whether it changes the tree, or belongs to what does. */
   static boolean isWrite(int type) {
     return switch (type) {
       case OpCode.CREATE,
@@ -40,16 +37,11 @@ record Operation(int type, Record request) {
     };
   }
 
-  /** Whether a read-only server refuses it ({@code ReadOnlyRequestProcessor} there). */
+  /** Returns whether a read-only server rejects the opcode. */
   static boolean takesMajority(int type) {
     return isWrite(type) || type == OpCode.MULTI || type == OpCode.SYNC || type == OpCode.RECONFIG;
   }
 
-  /**
-   * Reads one.
-   *
-   * @throws IOException if it is malformed, or none that may be here
-   */
   static Operation read(int type, InputArchive in) throws IOException {
     Record request =
         switch (type) {
@@ -68,23 +60,21 @@ record Operation(int type, Record request) {
     return new Operation(type, request);
   }
 
-  /**
-   * Reads one of several. There, the kind of a new node follows from its flags alone.
-   *
-   * @throws IOException as {@link #read}
-   */
+  /** Reads a part of a multi, where only the flags determine the kind of a new node. */
   static Operation readOneOfSeveral(int type, InputArchive in) throws IOException {
     Operation operation = read(type, in);
     if (operation.request instanceof CreateRequest create) {
       int flags = create.getFlags();
-      if (flags < 0 || flags > FLAGS_MAX || hasTtl(flags) || create.getAcl() == null) {
+      if (flags < 0 || flags > CreateMode.CONTAINER || create.getAcl() == null) {
         throw new IOException("The create request has invalid flags (" + flags + ") or no ACL.");
       }
-      return flags == CONTAINER ? new Operation(OpCode.CREATE_CONTAINER, create) : operation;
+      return flags == CreateMode.CONTAINER
+          ? new Operation(OpCode.CREATE_CONTAINER, create)
+          : operation;
     }
-    if (operation.request instanceof CreateTTLRequest ttl && !hasTtl(ttl.getFlags())) {
+    if (operation.request instanceof CreateTTLRequest ttl && !CreateMode.hasTtl(ttl.getFlags())) {
       return new Operation(
-          ttl.getFlags() == CONTAINER ? OpCode.CREATE_CONTAINER : OpCode.CREATE,
+          ttl.getFlags() == CreateMode.CONTAINER ? OpCode.CREATE_CONTAINER : OpCode.CREATE,
           new CreateRequest(ttl.getPath(), ttl.getData(), ttl.getAcl(), ttl.getFlags()));
     }
     if (type == OpCode.SET_ACL) {
@@ -93,15 +83,38 @@ record Operation(int type, Record request) {
     return operation;
   }
 
-  /** Whether a node that is created with these flags can have this time to live; -1 for none. */
-  static boolean isPossible(int flags, long ttlMillis) {
-    return hasTtl(flags)
-        ? ttlMillis >= Limits.NODE_TTL_MILLIS_MIN && ttlMillis <= ZooKeeperLimits.TTL_MILLIS_MAX
-        : ttlMillis < 0;
+  void addTo(Transaction transaction) {
+    if (request instanceof CreateRequest create) {
+      var mode = new CreateMode(create.getFlags(), -1, type == OpCode.CREATE_CONTAINER);
+      transaction.create(create.getPath(), create.getData(), Jute.rules(create.getAcl()), mode);
+    } else if (request instanceof CreateTTLRequest create) {
+      var mode = new CreateMode(create.getFlags(), create.getTtl(), false);
+      transaction.create(create.getPath(), create.getData(), Jute.rules(create.getAcl()), mode);
+    } else if (request instanceof DeleteRequest delete) {
+      transaction.delete(delete.getPath(), delete.getVersion());
+    } else if (request instanceof SetDataRequest set) {
+      transaction.setData(set.getPath(), set.getData(), set.getVersion());
+    } else if (request instanceof SetACLRequest set) {
+      transaction.setAcl(set.getPath(), Jute.rules(set.getAcl()), set.getVersion());
+    } else {
+      var check = (CheckVersionRequest) request;
+      transaction.check(check.getPath(), check.getVersion());
+    }
   }
 
-  /** Whether these flags of a creation ({@code CreateMode} there) go with a time to live. */
-  static boolean hasTtl(int flags) {
-    return flags == 5 || flags == 6;
+  MultiRecord.Result encode(Transaction.Result result) {
+    if (!result.applied()) {
+      return MultiRecord.Result.error(result.code());
+    }
+    Record body =
+        switch (type) {
+          case OpCode.DELETE, OpCode.CHECK -> null;
+          case OpCode.CREATE -> new CreateResponse(result.path());
+          case OpCode.SET_DATA -> new SetDataResponse(Jute.stat(result.stat()));
+          case OpCode.SET_ACL -> new SetACLResponse(Jute.stat(result.stat()));
+          default -> new Create2Response(result.path(), Jute.stat(result.stat()));
+        };
+    return new MultiRecord.Result(
+        body instanceof Create2Response ? OpCode.CREATE_2 : type, KeeperCode.OK, body);
   }
 }

@@ -1,13 +1,17 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.core.Event;
 import dev.muster.core.LimitExceededException;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
+import dev.muster.service.Errors;
+import dev.muster.service.znode.ClientWatches;
+import dev.muster.service.znode.KeeperCode;
+import dev.muster.service.znode.Transaction;
+import dev.muster.service.znode.ZnodeException;
+import dev.muster.service.znode.ZnodeReader;
+import dev.muster.service.znode.ZnodeSession;
+import dev.muster.service.znode.ZnodeSnapshot;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +20,7 @@ import java.util.function.Consumer;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.proto.AuthPacket;
+import org.apache.zookeeper.proto.ErrorResponse;
 import org.apache.zookeeper.proto.RequestHeader;
 import org.apache.zookeeper.proto.SetSASLResponse;
 import org.apache.zookeeper.proto.SyncRequest;
@@ -31,7 +36,7 @@ final class Requests {
   private static final Logger LOG = Logger.getLogger(Requests.class);
   private static final int PING_XID = -2;
 
-  private final ServerContext door;
+  private final ServerContext server;
   private final Connection connection;
   private final Outbox out;
   private final Pipeline pipeline;
@@ -39,7 +44,7 @@ final class Requests {
   private final AtomicLong received = new AtomicLong();
 
   /** The newest revision that the client has heard of. */
-  private long told;
+  private long lastZxid;
 
   /** It has ended its session, and that waits for answers before. */
   private boolean isLeaving;
@@ -48,10 +53,10 @@ final class Requests {
   private boolean isClosing;
 
   /** The newest state that answers came from, as long as other requests wait. */
-  private @Nullable State shown;
+  private @Nullable ZnodeSnapshot lastSnapshot;
 
-  Requests(ServerContext door, Connection connection, Outbox out, Pipeline pipeline) {
-    this.door = door;
+  Requests(ServerContext server, Connection connection, Outbox out, Pipeline pipeline) {
+    this.server = server;
     this.connection = connection;
     this.out = out;
     this.pipeline = pipeline;
@@ -71,7 +76,7 @@ final class Requests {
     header.deserialize(in, "header");
     int xid = header.getXid();
     received.incrementAndGet();
-    door.figures().received();
+    server.stats().received();
     try {
       request(xid, header.getType(), in);
     } catch (IOException | RuntimeException malformed) {
@@ -95,32 +100,31 @@ final class Requests {
       write(xid, List.of(Operation.read(type, in)), false);
       return;
     }
-    Reads.Query query = Reads.parse(type, in);
+    ReadRequest query = ReadRequest.decode(type, in);
     if (query != null) {
       if (query.watches()) {
-        pipeline.read(() -> lookAndWatch(xid, query));
+        pipeline.read(() -> readAndWatch(xid, query));
       } else {
-        State asked = door.view().state();
-        pipeline.readAside(() -> look(xid, query, asked));
+        ZnodeSnapshot asked = server.view().snapshot();
+        pipeline.readAside(() -> read(xid, query, asked));
       }
       return;
     }
-    WatchRequests.Change change = WatchRequests.parse(type, in);
+    Consumer<ClientWatches> change = WatchRequests.decode(type, in);
     if (change != null) {
-      pipeline.read(() -> watch(xid, change));
+      Record body = type == OpCode.ADD_WATCH ? new ErrorResponse(KeeperCode.OK) : null;
+      pipeline.read(() -> watch(xid, change, body));
       return;
     }
     switch (type) {
       case OpCode.PING -> ping();
       case OpCode.MULTI -> write(xid, MultiRecord.read(in, true), true);
-      case OpCode.SYNC -> sync(xid, Reads.read(new SyncRequest(), in).getPath());
-      case OpCode.AUTH -> authenticate(xid, Reads.read(new AuthPacket(), in));
+      case OpCode.SYNC -> sync(xid, Jute.read(new SyncRequest(), in).getPath());
+      case OpCode.AUTH -> authenticate(xid, Jute.read(new AuthPacket(), in));
       case OpCode.SASL -> answerAside(xid, KeeperCode.OK, new SetSASLResponse()); // not set up
       case OpCode.WHO_AM_I ->
           pipeline.read(
-              () ->
-                  answer(
-                      xid, KeeperCode.OK, connection.credentials().whoAmI(connection.visitor())));
+              () -> answer(xid, KeeperCode.OK, Jute.whoAmI(connection.caller().whoAmI())));
       case OpCode.CLOSE_SESSION -> closeSession(xid);
       case OpCode.RECONFIG -> pipeline.read(() -> answer(xid, KeeperCode.RECONFIG_DISABLED, null));
       default -> rejectUnknown(xid);
@@ -139,7 +143,7 @@ final class Requests {
 
   /** Answers in turn, from the newest state. */
   private void answer(int xid, int error, @Nullable Record body) {
-    answer(xid, door.view().state(), error, body);
+    answer(xid, server.view().snapshot(), error, body);
   }
 
   /**
@@ -147,15 +151,15 @@ final class Requests {
    *
    * @param from how things are that the answer shows; absent if it shows nothing of them
    */
-  private void answer(int xid, @Nullable State from, int error, @Nullable Record body) {
+  private void answer(int xid, @Nullable ZnodeSnapshot from, int error, @Nullable Record body) {
     if (from != null) {
-      shown = pipeline.isIdle() ? null : newer(from, shown); // old states take memory
-      told = Math.max(told, from.revision());
+      lastSnapshot = pipeline.isIdle() ? null : newer(from, lastSnapshot); // old states take memory
+      lastZxid = Math.max(lastZxid, from.revision());
     }
-    out.answer(xid, told, error, body);
+    out.answer(xid, lastZxid, error, body);
   }
 
-  private static State newer(State one, @Nullable State other) {
+  private static ZnodeSnapshot newer(ZnodeSnapshot one, @Nullable ZnodeSnapshot other) {
     return other == null || other.revision() < one.revision() ? one : other;
   }
 
@@ -166,14 +170,14 @@ final class Requests {
 
   private void answerAside(int xid, int error, @Nullable Record body) {
     if (pipeline.isIdle()) { // otherwise an answer from before an event may follow
-      out.release(door.view().state().revision());
+      out.release(server.view().snapshot().revision());
     }
     out.answer(xid, 0, error, body);
   }
 
   /** Says that this node lives, before all that waits. */
   private void ping() {
-    door.figures().answered(0);
+    server.stats().answered(0);
     if (pipeline.isIdle()) {
       answer(PING_XID, KeeperCode.OK, null);
     } else {
@@ -184,20 +188,19 @@ final class Requests {
   // ---- who it is
 
   private void authenticate(int xid, AuthPacket packet) {
-    String token = Credentials.token(packet);
-    if (token == null || door.visitors().know(token)) {
-      remember(xid, packet);
+    if (!connection.caller().isUnknownToken(packet.getScheme(), packet.getAuth())) {
+      addCredential(xid, packet);
     } else {
       // It may have been made on another node a moment ago, and clients do not try again.
-      connection.waitFor(door.ledger().fresh(), () -> remember(xid, packet));
+      connection.waitFor(server.znodes().sync(), () -> addCredential(xid, packet));
     }
   }
 
-  private void remember(int xid, AuthPacket packet) {
+  private void addCredential(int xid, AuthPacket packet) {
     try {
-      connection.authenticate(packet);
+      connection.caller().authenticate(packet.getScheme(), packet.getAuth());
       answerAside(xid, KeeperCode.OK);
-    } catch (RequestException unknown) {
+    } catch (ZnodeException unknown) {
       answerAside(xid, unknown.code());
       connection.closeBehindAnswers();
     }
@@ -206,13 +209,8 @@ final class Requests {
   // ---- reads
 
   /** Watches begin at the newest state. */
-  private void lookAndWatch(int xid, Reads.Query query) {
-    door.view()
-        .watching(
-            watches -> {
-              look(xid, query, new Reads(door.view().state(), connection, watches));
-              return true;
-            });
+  private void readAndWatch(int xid, ReadRequest query) {
+    server.view().withWatches(connection, watches -> read(xid, query, watches.reader()));
   }
 
   /**
@@ -221,153 +219,137 @@ final class Requests {
    *
    * @param asked how things were when the request came
    */
-  private void look(int xid, Reads.Query query, State asked) {
-    State state = pipeline.isOvertaken() ? newer(asked, shown) : door.view().state();
-    look(xid, query, new Reads(state, connection, null));
+  private void read(int xid, ReadRequest query, ZnodeSnapshot asked) {
+    ZnodeSnapshot state =
+        pipeline.isOvertaken() ? newer(asked, lastSnapshot) : server.view().snapshot();
+    read(xid, query, new ZnodeReader(state, connection));
   }
 
-  private void look(int xid, Reads.Query query, Reads reads) {
-    if (!isAlive(reads.state())) {
+  private void read(int xid, ReadRequest query, ZnodeReader reader) {
+    ZnodeSnapshot snapshot = reader.snapshot();
+    if (!isAlive(snapshot)) {
       return;
     }
     try {
-      answer(xid, reads.state(), KeeperCode.OK, query.answer().apply(reads));
-    } catch (RequestException refused) {
-      answer(xid, reads.state(), refused.code(), null);
+      answer(xid, snapshot, KeeperCode.OK, query.response().apply(reader));
+    } catch (ZnodeException refused) {
+      answer(xid, snapshot, refused.code(), null);
     }
   }
 
   /** Whether the session lives; if not, the client learns of it when it connects again. */
-  private boolean isAlive(State state) {
-    if (connection.isReadOnly() || state.sessions().containsKey(connection.session())) {
+  private boolean isAlive(ZnodeSnapshot state) {
+    if (connection.isReadOnly() || state.hasSession(connection.sessionId())) {
       return true;
     }
     connection.close();
     return false;
   }
 
-  private void watch(int xid, WatchRequests.Change change) {
-    door.view()
-        .watching(
+  private void watch(int xid, Consumer<ClientWatches> change, @Nullable Record body) {
+    server
+        .view()
+        .withWatches(
+            connection,
             watches -> {
               try {
-                answer(xid, KeeperCode.OK, change.apply(door.view().state(), watches, connection));
-              } catch (RequestException refused) {
+                change.accept(watches);
+                answer(xid, KeeperCode.OK, body);
+              } catch (ZnodeException refused) {
                 answer(xid, refused.code(), null);
               }
-              return true;
             });
   }
 
   private void sync(int xid, @Nullable String path) {
-    Path asked = ClientPaths.resolve(door.ledger().local(), path);
-    if (!connection.visitor().sees(asked == null ? Path.ROOT : asked)) {
-      pipeline.read(() -> answer(xid, KeeperCode.NO_AUTH, null)); // it costs the cluster an entry
+    if (!server.znodes().maySync(connection.caller(), path)) {
+      pipeline.read(() -> answer(xid, KeeperCode.NO_AUTH, null));
       return;
     }
     pipeline.sync(
         turn ->
             whenDone(
-                door.ledger().fresh(),
-                state ->
+                server.znodes().sync(),
+                revision ->
                     readyAt(
-                        state.revision(),
-                        turn,
-                        () -> answer(xid, KeeperCode.OK, new SyncResponse(path)))));
+                        revision, turn, () -> answer(xid, KeeperCode.OK, new SyncResponse(path)))));
   }
 
   /** A request can be answered as soon as the view holds what it is about. */
   private void readyAt(long revision, Pipeline.Turn turn, Runnable answer) {
-    door.view().reach(revision, () -> turn.ready(answer));
+    server.view().whenAt(revision, () -> turn.ready(answer));
   }
 
-  /** Where something fails, what became of it is unknown, and of all behind it: that is the end. */
+  /** Disconnects on failure: the outcome of this request, and of all later ones, is unknown. */
   private <T> void whenDone(CompletableFuture<T> future, Consumer<T> then) {
     var unused =
-        future.whenComplete(
-            (value, failed) -> {
-              if (failed != null) {
-                connection.closeSoon();
-                return;
-              }
-              try {
-                then.accept(value);
-              } catch (RuntimeException unexpected) {
-                connection.failed(unexpected);
-              }
-            });
+        future
+            .thenAccept(then)
+            .whenComplete(
+                (done, failure) -> {
+                  if (failure != null) {
+                    disconnect(failure);
+                  }
+                });
+  }
+
+  private void disconnect(Throwable failure) {
+    // The conversion logs unexpected failures as errors.
+    LOG.debugf("Disconnecting %s: %s", connection.remote(), Errors.of(failure).detail());
+    connection.closeSoon();
   }
 
   // ---- writes
 
   private void write(int xid, List<Operation> operations, boolean isMulti) {
-    Connection.Held now =
-        Objects.requireNonNull(connection.held(), "Received a request before the handshake.");
-    Transaction transaction =
-        new Transaction(
-            now,
-            connection.credentials(),
-            connection.visitor(),
-            door.quotas(),
-            door.ledger().local());
-    operations.forEach(transaction::add);
-    pipeline.write(
-        turn -> {
-          List<MultiRecord.Result> foregone = transaction.foregone();
-          if (foregone != null) {
-            turn.ready(() -> answer(xid, null, isMulti, foregone));
-            return;
-          }
-          try {
-            whenDone(
-                door.ledger().carryOut(transaction.command()),
-                applied -> written(xid, transaction, isMulti, applied, turn));
-          } catch (LimitExceededException tooLarge) {
-            LOG.debugf("%s: %s", connection.remote(), tooLarge.getMessage());
-            turn.ready(() -> answer(xid, null, KeeperCode.BAD_ARGUMENTS, null));
-          }
-        });
+    Transaction transaction = server.znodes().begin(connection.caller(), session());
+    operations.forEach(operation -> operation.addTo(transaction));
+    var write = new Write(xid, operations, isMulti);
+    pipeline.write(turn -> commit(write, transaction, turn));
   }
 
-  /** On a thread of the ledger's. */
-  private void written(
-      int xid,
-      Transaction transaction,
-      boolean isMulti,
-      Ledger.Applied applied,
-      Pipeline.Turn turn) {
-    Reply reply = applied.reply();
-    if (reply instanceof Reply.Refused refused && transaction.isOfConnection(refused)) {
-      connection.closeSoon();
+  private record Write(int xid, List<Operation> operations, boolean isMulti) {}
+
+  private void commit(Write write, Transaction transaction, Pipeline.Turn turn) {
+    List<Transaction.Result> denied = transaction.denied();
+    if (denied != null) {
+      turn.ready(() -> sendResults(write, null, denied));
       return;
     }
-    List<Event> events =
-        reply instanceof Reply.Done done ? door.ledger().events(done.revision()) : List.of();
-    List<MultiRecord.Result> results = transaction.results(reply, events);
-    State after = applied.state(); // a refusal tells of what led to it, too
-    long own =
-        reply instanceof Reply.Done done ? done.revision() : ((Reply.Refused) reply).revision();
-    readyAt(
-        after.revision(),
-        turn,
-        () -> {
-          if (after.revision() > own && pipeline.isOvertaken()) {
-            connection.close(); // how things were in between is lost, and reads may ask for it
-          } else {
-            answer(xid, after, isMulti, results);
-          }
-        });
+    try {
+      whenDone(
+          transaction.commit(),
+          commit -> readyAt(commit.snapshot().revision(), turn, () -> committed(write, commit)));
+    } catch (LimitExceededException tooLarge) {
+      LOG.debugf("%s: %s", connection.remote(), tooLarge.getMessage());
+      turn.ready(() -> answer(write.xid(), null, KeeperCode.BAD_ARGUMENTS, null));
+    }
   }
 
-  private void answer(
-      int xid, @Nullable State from, boolean isMulti, List<MultiRecord.Result> results) {
-    if (isMulti) {
-      answer(xid, from, KeeperCode.OK, MultiRecord.of(results));
+  private void committed(Write write, Transaction.Commit commit) {
+    if (commit.snapshot().revision() > commit.revision() && pipeline.isOvertaken()) {
+      connection.close(); // Queued reads need the state right after this write, which is gone.
     } else {
-      MultiRecord.Result only = results.get(0);
-      boolean isError = only.type() == OpCode.ERROR;
-      answer(xid, from, only.error(), isError ? null : only.body());
+      sendResults(write, commit.snapshot(), commit.results());
     }
+  }
+
+  private void sendResults(
+      Write write, @Nullable ZnodeSnapshot from, List<Transaction.Result> results) {
+    List<MultiRecord.Result> encoded = new ArrayList<>(results.size());
+    for (int i = 0; i < results.size(); i++) {
+      encoded.add(write.operations().get(i).encode(results.get(i)));
+    }
+    if (write.isMulti()) {
+      answer(write.xid(), from, KeeperCode.OK, MultiRecord.of(encoded));
+    } else {
+      MultiRecord.Result only = encoded.get(0);
+      answer(write.xid(), from, only.error(), only.type() == OpCode.ERROR ? null : only.body());
+    }
+  }
+
+  private ZnodeSession session() {
+    return Objects.requireNonNull(connection.session(), "Received a request before the handshake.");
   }
 
   /** When all before it is answered: without a session, the client would be cut off. */
@@ -383,9 +365,10 @@ final class Requests {
 
   private CompletableFuture<Long> endSession() {
     isLeaving = false;
-    Connection.Held now =
-        Objects.requireNonNull(connection.held(), "Received a request before the handshake.");
-    return connection.isReadOnly() ? CompletableFuture.completedFuture(told) : door.close(now);
+
+    return connection.isReadOnly()
+        ? CompletableFuture.completedFuture(lastZxid)
+        : server.znodes().sessions().close(session());
   }
 
   /** The client is gone. Some do not wait for any answer once they have ended their session. */

@@ -1,8 +1,6 @@
 package dev.muster.protocol.zookeeper;
 
-/**
- * Every limit of this door, in one place; what operators may set is in {@link ZooKeeperSettings}.
- */
+/** The fixed limits of connections. {@link ZooKeeperSettings} has the configurable ones. */
 public final class ZooKeeperLimits {
   public static final int TICK_MILLIS_MIN = 100;
   public static final int TICK_MILLIS_MAX = 60_000;
@@ -29,28 +27,8 @@ public final class ZooKeeperLimits {
   /** A connection has to be a session's within this time. */
   public static final long HANDSHAKE_MILLIS_MAX = 10_000;
 
-  /** How long a client that has seen more than this node waits for it before it is sent away. */
-  public static final long CATCH_UP_MILLIS_MAX = 2_000;
-
   /** A node that knows of no leader for so long sends its clients away. */
   public static final long LEADERLESS_MILLIS_MAX = 2_000;
-
-  /** Of one connection, for the data of nodes, and as many for their children. */
-  public static final int WATCHED_PATHS_MAX = 500_000;
-
-  /** Of one node; more would not fit its attributes. */
-  public static final int ACL_RULES_MAX = 512;
-
-  /** What a client is known as goes with each of its writes. */
-  public static final int CREDENTIALS_MAX = 32;
-
-  public static final int CREDENTIAL_BYTES_MAX = 512;
-
-  /** What Curator's discovery tells of an instance; the catalog keeps it for its readers. */
-  public static final int INSTANCE_BYTES_MAX = 16 << 10;
-
-  /** ZooKeeper stores a TTL in 40 bits. */
-  public static final long TTL_MILLIS_MAX = (1L << 40) - 1;
 
   private ZooKeeperLimits() {}
 }

@@ -2,9 +2,8 @@ package dev.muster.protocol.zookeeper;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.session.Sessions;
+import dev.muster.service.znode.ZnodeService;
+import dev.muster.service.znode.ZnodeSession;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -31,7 +30,7 @@ public final class ZooKeeperServer implements AutoCloseable {
   private static final long CLOSE_SECONDS = 5;
 
   private final Vertx vertx;
-  private final ServerContext door;
+  private final ServerContext shared;
   private final ZooKeeperSettings settings;
   private final Map<String, Integer> byAddress = new ConcurrentHashMap<>();
   private final List<String> deployments = new CopyOnWriteArrayList<>();
@@ -40,15 +39,10 @@ public final class ZooKeeperServer implements AutoCloseable {
   private long ledAtMillis;
 
   /** Listens nowhere yet. */
-  public ZooKeeperServer(
-      Vertx vertx,
-      Ledger ledger,
-      Sessions sessions,
-      Visitors visitors,
-      ZooKeeperSettings settings) {
+  public ZooKeeperServer(Vertx vertx, ZnodeService znodes, ZooKeeperSettings settings) {
     this.vertx = vertx;
     this.settings = settings;
-    this.door = new ServerContext(ledger, sessions, visitors, settings);
+    this.shared = new ServerContext(znodes, settings);
   }
 
   /** As {@link #listen(NetServerOptions)}, where the settings say. */
@@ -64,8 +58,8 @@ public final class ZooKeeperServer implements AutoCloseable {
    */
   public Future<Integer> listen(NetServerOptions at) {
     if (sweeper == null) {
-      ledAtMillis = door.nowMillis();
-      door.view().follow();
+      ledAtMillis = shared.nowMillis();
+      shared.view().subscribe();
       sweeper = vertx.setPeriodic(SWEEP_MILLIS, now -> sweep());
     }
     DeploymentOptions everywhere =
@@ -94,12 +88,12 @@ public final class ZooKeeperServer implements AutoCloseable {
 
   /** How many clients are connected. */
   public int connections() {
-    return door.connections().size();
+    return shared.connections().size();
   }
 
   /** How many requests there were, unless somebody has reset that by {@code srst}. */
   public long requests() {
-    return door.figures().requests();
+    return shared.stats().requests();
   }
 
   /** One event loop's part. */
@@ -129,10 +123,10 @@ public final class ZooKeeperServer implements AutoCloseable {
     }
 
     private void connected(NetSocket socket) {
-      Connection connection = new Connection(door, socket, context, door.nowMillis());
+      Connection connection = new Connection(shared, socket, context, shared.nowMillis());
       String address = connection.address();
       int ofAddress = byAddress.merge(address, 1, Integer::sum);
-      door.connections().add(connection);
+      shared.connections().add(connection);
       socket.exceptionHandler(broken -> {}); // the close handler follows
       socket.closeHandler(
           closed -> {
@@ -150,23 +144,24 @@ public final class ZooKeeperServer implements AutoCloseable {
 
   /** Looks after what nobody asks for. */
   private void sweep() {
-    door.view().follow();
-    door.view().advance();
-    long now = door.nowMillis();
-    if (door.ledger().status().leader() != null) {
+    shared.view().subscribe();
+    shared.view().advance();
+    long now = shared.nowMillis();
+    if (shared.znodes().clusterStatus().leader() != null) {
       ledAtMillis = now;
     }
     boolean isCutOff = now - ledAtMillis > ZooKeeperLimits.LEADERLESS_MILLIS_MAX;
-    door.setReadOnly(isCutOff && settings.readOnlyMode());
-    State state = door.ledger().local();
-    for (Connection connection : door.connections()) {
-      Connection.Held held = connection.held();
+    shared.setReadOnly(isCutOff && settings.readOnlyMode());
+
+    for (Connection connection : shared.connections()) {
+      ZnodeSession session = connection.session();
       long silent = now - connection.heardAtMillis();
-      long allowed = held == null ? ZooKeeperLimits.HANDSHAKE_MILLIS_MAX : held.timeoutMillis();
+      long allowed =
+          session == null ? ZooKeeperLimits.HANDSHAKE_MILLIS_MAX : session.timeoutMillis();
       if (isCutOff != connection.isReadOnly()
           || silent > allowed
-          || connection.visitor().isOver()
-          || connection.hasLostItsSession(state)) {
+          || connection.caller().isRevokedOrExpired()
+          || connection.hasLostItsSession()) {
         connection.closeSoon();
       }
     }
@@ -179,8 +174,8 @@ public final class ZooKeeperServer implements AutoCloseable {
     if (sweeping != null) {
       vertx.cancelTimer(sweeping);
     }
-    door.view().close();
-    door.connections().forEach(Connection::closeSoon);
+    shared.view().close();
+    shared.connections().forEach(Connection::closeSoon);
     for (String deployed : deployments) {
       try {
         vertx

@@ -1,8 +1,6 @@
 /**
- * ZooKeeper's wire protocol, as of 3.9, over Muster's tree: programs that know ZooKeeper work on
- * Muster unchanged. A {@link dev.muster.protocol.zookeeper.ZooKeeperServer} takes connections; a
- * {@code Connection} answers its client's requests in their order, by {@code Reads} from the {@code
- * View} of this node and by a {@code Transaction} for what changes the tree.
+ * The ZooKeeper 3.9 client protocol: framing, the handshake, request ordering and four-letter
+ * commands. {@link dev.muster.service.znode.ZnodeService} implements the requests.
  */
 @NullMarked
 package dev.muster.protocol.zookeeper;

@@ -11,7 +11,9 @@ import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
 import dev.muster.service.Addresses;
+import dev.muster.service.ErrorCode;
 import dev.muster.service.Permission;
+import dev.muster.service.ServiceException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +67,13 @@ public final class TreeAccess {
    */
   public static boolean holdsSecret(State state, Path path, Node node) {
     return ItemMetadata.isSecret(node.attributes()) || ChangeRequest.holdsSecret(state, path, node);
+  }
+
+  public static ServiceException secretDenied(Path path) {
+    return new ServiceException(
+        ErrorCode.NOT_ALLOWED,
+        path
+            + " holds a secret. Read it through the configuration API, with the reveal permission.");
   }
 
   /** Omits ACLs and the attributes of users, both of which contain password hashes. */

@@ -2,7 +2,6 @@ package dev.muster.service.tree;
 
 import dev.muster.access.Address;
 import dev.muster.access.Verb;
-import dev.muster.config.Precondition;
 import dev.muster.config.secret.DataKeys;
 import dev.muster.core.Bytes;
 import dev.muster.core.Event;
@@ -10,6 +9,7 @@ import dev.muster.core.Life;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
+import dev.muster.ledger.Precondition;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
@@ -87,10 +87,7 @@ public class TreeService {
       return absent(path);
     }
     if (TreeAccess.holdsSecret(state, path, node)) {
-      throw new ServiceException(
-          ErrorCode.NOT_ALLOWED,
-          path
-              + " holds a secret. Read it through the configuration API, with the reveal permission.");
+      throw TreeAccess.secretDenied(path);
     }
     return Observation.of(
         node.stat().modifiedRevision(),

@@ -1,22 +1,37 @@
 package dev.muster.protocol.zookeeper;
 
+import dev.muster.access.Admittance;
 import dev.muster.access.Authority;
 import dev.muster.access.Holders;
+import dev.muster.access.RateLimiter;
+import dev.muster.access.SignIns;
 import dev.muster.access.Tokens;
+import dev.muster.access.Users;
 import dev.muster.audit.Attempt;
+import dev.muster.audit.Journal;
+import dev.muster.audit.Outcome;
 import dev.muster.duty.MemoryHeartbeats;
 import dev.muster.ledger.LocalLedger;
 import dev.muster.ledger.Steps;
 import dev.muster.ledger.Turns;
+import dev.muster.service.Policy;
+import dev.muster.service.RateLimits;
+import dev.muster.service.access.AuthenticationService;
+import dev.muster.service.znode.ZnodeAuthenticator;
+import dev.muster.service.znode.ZnodeService;
 import dev.muster.session.Sessions;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -37,8 +52,11 @@ final class LocalServer implements Contestant {
   final AtomicLong now = new AtomicLong(System.currentTimeMillis());
   final Tokens tokens = new Tokens(ledger, steps, now::get);
 
-  /** As the audit trail is told. */
-  final Queue<Attempt> refused = new ConcurrentLinkedQueue<>();
+  private final Path auditDirectory = Files.createTempDirectory(Path.of("target"), "audit");
+  private final Journal journal =
+      Journal.open(
+          auditDirectory, "test", new Journal.Retention(Duration.ofDays(1), 1 << 30), now::get);
+  final ZnodeService znodes;
 
   private final Vertx vertx = Vertx.vertx();
   final ZooKeeperServer server;
@@ -53,13 +71,24 @@ final class LocalServer implements Contestant {
    * @param trusted whether who shows nothing may do everything
    */
   LocalServer(ZooKeeperSettings settings, boolean trusted) throws Exception {
-    server =
-        new ZooKeeperServer(
-            vertx,
+    var authority = new Authority();
+    var rateLimits =
+        new RateLimits(Admittance.TOKENS, new RateLimiter(), new SimpleMeterRegistry());
+    var signIns = new SignIns(new Users(ledger, steps), ledger, steps, now::get);
+    var authenticator =
+        new ZnodeAuthenticator(
+            new Policy(ledger, authority, rateLimits, journal),
+            new AuthenticationService(ledger, tokens, signIns, new Holders(), authority),
+            tokens,
+            trusted,
+            settings.superUser());
+    znodes =
+        new ZnodeService(
             ledger,
             new Sessions(ledger, new MemoryHeartbeats()),
-            new Visitors(ledger, tokens, new Holders(), new Authority(), trusted, refused::add),
-            settings);
+            authenticator,
+            settings.enforcesQuotas());
+    server = new ZooKeeperServer(vertx, znodes, settings);
     port =
         server
             .listen()
@@ -71,6 +100,26 @@ final class LocalServer implements Contestant {
   @Override
   public InetSocketAddress address() {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+  }
+
+  /** Returns whether the audit log has a denial with all these fields. */
+  boolean auditedDenial(Map<String, String> fields) throws IOException {
+    // The journal writes in order, so this waits for all earlier events.
+    journal
+        .record(new Attempt("", "", "", "", "flush", "", "", Outcome.DONE, null, 0, Map.of()))
+        .join();
+    try (var files = Files.newDirectoryStream(auditDirectory, "*.jsonl")) {
+      for (Path file : files) {
+        for (String line : Files.readAllLines(file)) {
+          Map<String, Object> event = new JsonObject(line).getMap();
+          if (event.get("outcome").equals("refused")
+              && event.entrySet().containsAll(fields.entrySet())) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
   }
 
   int port() {
@@ -124,6 +173,7 @@ final class LocalServer implements Contestant {
     }
     server.close();
     vertx.close().toCompletionStage().toCompletableFuture().join();
+    journal.close();
     ledger.close();
     executor.shutdownNow();
   }

@@ -11,6 +11,7 @@ import dev.muster.core.Change;
 import dev.muster.core.Command;
 import dev.muster.core.Path;
 import dev.muster.raft.Await;
+import dev.muster.service.znode.KeeperCode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;

@@ -2,13 +2,17 @@ package dev.muster.protocol.zookeeper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.core.Acl;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
 import dev.muster.core.Life;
 import dev.muster.core.Path;
 import dev.muster.ledger.LocalLedger;
+import dev.muster.service.znode.ClientWatches;
+import dev.muster.service.znode.WatchEvent;
+import dev.muster.service.znode.ZnodeCaller;
+import dev.muster.service.znode.ZnodeClient;
+import dev.muster.service.znode.ZnodeService;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -19,17 +23,17 @@ class ViewTest {
   private static final Path PATH = Path.of("/a");
 
   /** Reads as soon as it is told, while others are still to be told. */
-  private static final class Hasty implements Watches.Watcher {
-    private final View view;
+  private static final class Hasty implements ZnodeClient {
+    private final ZnodeService znodes;
     private final CompletableFuture<Long> read = new CompletableFuture<>();
 
-    private Hasty(View view) {
-      this.view = view;
+    private Hasty(ZnodeService znodes) {
+      this.znodes = znodes;
     }
 
     @Override
-    public void tell(long revision, byte[] event) {
-      Thread reader = new Thread(() -> read.complete(view.state().revision()));
+    public void onEvent(long revision, WatchEvent event) {
+      Thread reader = new Thread(() -> read.complete(znodes.view().snapshot().revision()));
       reader.start();
       while (!read.isDone() && reader.getState() != Thread.State.BLOCKED) {
         Thread.onSpinWait();
@@ -37,31 +41,31 @@ class ViewTest {
     }
 
     @Override
-    public boolean mayHear(Path path, Acl acl) {
-      return true;
+    public ZnodeCaller caller() {
+      return znodes.connect("127.0.0.1", null);
     }
 
     @Override
-    public long session() {
+    public long sessionId() {
       return 1;
     }
 
     @Override
-    public void missed() {
+    public void onEventsLost() {
       throw new AssertionError("nothing was missed");
     }
   }
 
   @Test
   void whoHasHeardOfAChangeReadsIt() throws Exception {
-    try (LocalLedger ledger = new LocalLedger();
-        View view = new View(ledger)) {
-      Hasty watcher = new Hasty(view);
-      view.watching(
-          watches -> {
-            watches.data.add(PATH.toString(), watcher, WatchMode.ONCE);
-            return true;
-          });
+    try (LocalServer server = new LocalServer()) {
+      LocalLedger ledger = server.ledger;
+      Hasty watcher = new Hasty(server.znodes);
+      server
+          .znodes
+          .view()
+          .withWatches(
+              watcher, watches -> watches.add(PATH.toString(), ClientWatches.WatchType.DATA));
       ledger
           .submit(
               new Command.Transact(

@@ -15,6 +15,7 @@ import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.Reply;
 import dev.muster.namespace.NamespaceNodes;
+import dev.muster.service.znode.KeeperCode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

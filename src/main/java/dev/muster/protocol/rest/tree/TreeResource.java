@@ -4,10 +4,10 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
-import dev.muster.config.Precondition;
 import dev.muster.core.Bytes;
 import dev.muster.core.Life;
 import dev.muster.core.Limits;
+import dev.muster.ledger.Precondition;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.Json;

@@ -1,4 +1,4 @@
-package dev.muster.protocol.zookeeper;
+package dev.muster.service.znode;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -30,8 +30,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The instances of services as Curator's discovery writes and reads them: the JSON of its {@code
- * ServiceInstance}. What it has more than ours is kept beside it, for those who look for it.
+ * Converts instances to and from the JSON of Curator's {@code ServiceInstance}. The original JSON
+ * is stored too, so that Curator clients get their own fields back. Health checks are never
+ * included.
  */
 final class CuratorInstances {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -42,7 +43,7 @@ final class CuratorInstances {
   private static final String PAYLOAD = "payload";
   private static final String ENABLED = "enabled";
 
-  /** The name that {@code sslPort} has among our ports. */
+  /** The named port that corresponds to {@code sslPort}. */
   private static final String HTTPS = "https";
 
   /**
@@ -53,30 +54,15 @@ final class CuratorInstances {
 
   private CuratorInstances() {}
 
-  // ---- what clients write
+  record Parsed(Instance instance, Bytes stored) {}
 
-  /**
-   * An instance that a client has written.
-   *
-   * @param stored the form that the catalog keeps
-   */
-  record Written(Instance instance, Bytes stored) {}
-
-  /**
-   * Reads an instance.
-   *
-   * @throws InvalidInstanceException saying why it is none
-   * @throws dev.muster.core.LimitExceededException naming the limit
-   */
-  static Written read(byte @Nullable [] data) {
+  /** Parses an instance, or throws {@link InvalidInstanceException}. */
+  static Parsed read(byte @Nullable [] data) {
     Limits.atMost(
-        "instance.json",
-        data == null ? 0 : data.length,
-        ZooKeeperLimits.INSTANCE_BYTES_MAX,
-        "bytes");
+        "instance.json", data == null ? 0 : data.length, ZnodeLimits.INSTANCE_BYTES_MAX, "bytes");
     String text = data == null ? "" : new String(data, StandardCharsets.UTF_8);
     Instance instance = instance(parse(text));
-    return new Written(
+    return new Parsed(
         instance,
         StoredInstance.encode(new Registration(instance, new Presence.Persistent()), text));
   }
@@ -117,7 +103,9 @@ final class CuratorInstances {
     return json.path(field).isNumber() ? json.path(field).asInt() : null;
   }
 
-  /** The plain values of the payload, or of what it calls its metadata, as Spring's does. */
+  /**
+   * Returns the scalar fields of the payload, or of its {@code metadata} object in Spring's format.
+   */
   private static SortedMap<String, String> metadata(JsonNode payload) {
     JsonNode values = payload.path("metadata").isObject() ? payload.path("metadata") : payload;
     SortedMap<String, String> metadata = new TreeMap<>();
@@ -134,13 +122,11 @@ final class CuratorInstances {
     return Collections.unmodifiableSortedMap(metadata);
   }
 
-  // ---- what clients read
-
   /**
-   * The node as clients see it. An instance that gets no traffic is one that is not enabled, so
-   * what is known of its health is part of its data here, and of the version of that.
+   * Renders an instance in Curator's format, and returns other nodes unchanged. Health and weight
+   * rules determine {@code enabled}, so they count toward the version too.
    */
-  static Node shown(State state, Path path, Node node) {
+  static Node render(State state, Path path, Node node) {
     if (!InstanceKey.isInstance(path)) {
       return node;
     }
@@ -209,7 +195,7 @@ final class CuratorInstances {
         .put(ADDRESS, instance.address())
         .put(PORT, instance.port())
         .put(SSL_PORT, instance.port(HTTPS))
-        .putNull(PAYLOAD) // it would have to be of the class that the reader expects
+        .putNull(PAYLOAD) // The reader's payload class is unknown.
         .put("registrationTimeUTC", node.stat().createdMillis())
         .put("serviceType", node.stat().life().isEphemeral() ? "DYNAMIC" : "PERMANENT")
         .putNull("uriSpec");

@@ -1,4 +1,4 @@
-package dev.muster.protocol.zookeeper;
+package dev.muster.service.znode;
 
 import dev.muster.access.Verb;
 import dev.muster.core.Node;
@@ -11,53 +11,51 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Which branches of the tree clients see. What is not shown is not there for them. */
-final class Shown {
-  /** They hold what only the services can read, hashes of passwords among it. */
-  private static final Set<String> NEVER = Set.of("muster", "history");
+/** Decides which tree nodes are znodes. To a client, a hidden node does not exist. */
+final class Visibility {
 
-  private Shown() {}
+  private static final Set<String> INTERNAL = Set.of("muster", "history");
 
-  /** Whether a path is shown to nobody, ever. */
+  private Visibility() {}
+
   static boolean isHidden(Path path) {
-    return !path.isRoot() && (NEVER.contains(path.segment(0)) || isAside(path));
+    return !path.isRoot() && (INTERNAL.contains(path.segment(0)) || isServiceMetadata(path));
   }
 
   private static boolean isService(Path path) {
     return path.depth() == InstanceKey.SERVICE_DEPTH && path.isAtOrUnder(InstanceKey.SERVICES);
   }
 
-  /** Whether it is what discovery keeps beside the instances of a service. */
-  private static boolean isAside(Path path) {
+  private static boolean isServiceMetadata(Path path) {
     return path.depth() > InstanceKey.SERVICE_DEPTH
         && path.isAtOrUnder(InstanceKey.SERVICES)
         && !InstanceKey.isId(path.segment(InstanceKey.SERVICE_DEPTH))
-        && !ClientPaths.isEscaped(path);
+        && !ZnodePaths.isEscaped(path);
   }
 
-  /** The node of that name, if there is one that may be shown. */
+  /** Returns the node at a client path, or null if it is absent or hidden. */
   static @Nullable Node find(State state, String text) {
-    Path path = ClientPaths.resolve(state, text);
+    Path path = ZnodePaths.resolve(state, text);
     return path == null || isHidden(path) ? null : state.tree().find(path);
   }
 
   static long nodesBelowRoot(Node root) {
     long nodes = 0;
     for (Map.Entry<String, Node> child : root.children().entrySet()) {
-      nodes += NEVER.contains(child.getKey()) ? 0 : child.getValue().subtreeNodes();
+      nodes += INTERNAL.contains(child.getKey()) ? 0 : child.getValue().subtreeNodes();
     }
     return nodes;
   }
 
   /** Returns the names of the children that the client may see, as it knows them. */
-  static List<String> children(Path path, Node node, Visitor visitor) {
+  static List<String> children(Path path, Node node, ZnodeCaller caller) {
     List<String> names = new ArrayList<>(node.children().keySet());
-    if (!visitor.may(Verb.READ, path)) {
-      names.removeIf(name -> !visitor.sees(path.child(name)));
+    if (!caller.may(Verb.READ, path)) {
+      names.removeIf(name -> !caller.canSee(path.child(name)));
     }
     if (path.isRoot() || isService(path)) {
       names.removeIf(name -> isHidden(path.child(name)));
-      names.replaceAll(name -> ClientPaths.toClient(path.child(name)).name());
+      names.replaceAll(name -> ZnodePaths.toClient(path.child(name)).name());
     }
     return names;
   }

@@ -1,9 +1,12 @@
-package dev.muster.protocol.zookeeper;
+package dev.muster.service.znode;
 
+import dev.muster.core.InvalidPathException;
+import dev.muster.core.LimitExceededException;
 import dev.muster.core.Path;
 import dev.muster.core.State;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.namespace.NamespaceNodes;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -14,8 +17,16 @@ import org.jspecify.annotations.Nullable;
  * discovery parses every {@code /services/a/b/c} as an instance. A client's own nodes there are
  * stored under an escaped name, which both ignore in every version of Muster.
  */
-final class ClientPaths {
+final class ZnodePaths {
   static final Path HISTORY = Path.of("/history");
+  static final Path SYSTEM = Path.of("/zookeeper");
+  static final Path QUOTA = SYSTEM.child("quota");
+  static final Path CONFIG = SYSTEM.child("config");
+  static final Set<String> UNDELETABLE =
+      Set.of("/", SYSTEM.toString(), QUOTA.toString(), CONFIG.toString());
+
+  /** Stands in for the suffix of a sequential node until it is known. */
+  static final String FIRST_NUMBER = "0000000000";
 
   /** Starts with a dot, which no instance id does. Stored in the tree, so it cannot change. */
   private static final String ESCAPE = ".zk-";
@@ -24,11 +35,31 @@ final class ClientPaths {
   private static final Pattern HISTORY_NAME =
       Pattern.compile("(?:" + Pattern.quote(ESCAPE) + ")*+" + HISTORY.name());
 
-  private ClientPaths() {}
+  private ZnodePaths() {}
+
+  /** Returns null if the path is invalid. As in ZooKeeper, the empty path is the root. */
+  static @Nullable Path parse(String text) {
+    try {
+      return text.isEmpty() ? Path.ROOT : Path.of(text);
+    } catch (InvalidPathException | LimitExceededException invalid) {
+      return null;
+    }
+  }
+
+  /** Like {@link #parse}, with ZooKeeper's additional rules for writes. */
+  static @Nullable Path parseStrictly(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if ((c >= '\ud800' && c <= '\uf8ff') || c >= '\ufff0') {
+        return null;
+      }
+    }
+    return text.isEmpty() ? null : parse(text);
+  }
 
   /** Returns the tree path for a path in a request, or null if it is invalid. */
   static @Nullable Path resolve(State state, @Nullable String text) {
-    Path path = text == null ? null : Names.parse(text);
+    Path path = text == null ? null : parse(text);
     return path == null ? null : toTree(state, path);
   }
 

@@ -1,6 +1,7 @@
 package dev.muster.protocol.zookeeper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -44,7 +45,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who may do what, on a node that asks who one is. */
-class VisitorsTest {
+class AuthorizationTest {
   private static final Act ACT = new Act("test", "access", "jane", "", "", Map.of());
   private static final Precondition ANY = new Precondition.None();
   private static final String SHOP = "/config/shop/web.yaml";
@@ -129,8 +130,8 @@ class VisitorsTest {
     assertThrows(
         KeeperException.NoAuthException.class, () -> client.multi(List.of(Op.check(SHOP, -1))));
     assertNotNull(client.getConfig(false, null), "what clients look for when they connect");
-    assertTrue(door.refused.stream().anyMatch(each -> each.action().equals("node.put")));
-    assertTrue(door.refused.stream().noneMatch(each -> each.action().equals("read")));
+    assertTrue(door.auditedDenial(Map.of("action", "node.put")));
+    assertFalse(door.auditedDenial(Map.of("action", "read")));
   }
 
   /** Else those who may do nothing could fill the log, which is everybody's. */
@@ -197,13 +198,7 @@ class VisitorsTest {
     assertTrue(
         client.whoAmI().stream()
             .anyMatch(who -> who.getAuthScheme().equals("muster") && who.getUser().equals("web")));
-    assertTrue(
-        door.refused.stream()
-            .anyMatch(
-                each ->
-                    each.who().equals("web")
-                        && each.kind().equals("token")
-                        && each.subject().equals("tree" + BANK)));
+    assertTrue(door.auditedDenial(Map.of("who", "web", "kind", "token", "subject", "tree" + BANK)));
   }
 
   @Test
@@ -253,7 +248,7 @@ class VisitorsTest {
     ZooKeeper client = door.connect(event -> states.add(event.getState()));
     show(client, token);
     await(states, KeeperState.AuthFailed);
-    assertTrue(door.refused.stream().anyMatch(each -> each.action().equals("sign-in")));
+    assertTrue(door.auditedDenial(Map.of("action", "sign-in")));
   }
 
   private static void await(BlockingQueue<KeeperState> states, KeeperState wanted)

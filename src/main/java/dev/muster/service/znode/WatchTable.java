@@ -1,4 +1,4 @@
-package dev.muster.protocol.zookeeper;
+package dev.muster.service.znode;
 
 import dev.muster.core.Limits;
 import java.util.HashMap;
@@ -9,40 +9,30 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Who watches which paths, for one sort of event. Not for use by several threads.
- *
- * @param <W> who watches
- */
+/** Watches of one kind, indexed by path and by watcher. Not thread-safe. */
 final class WatchTable<W> {
   private final Map<String, Map<W, Integer>> byPath = new HashMap<>();
   private final Map<W, Set<String>> byWatcher = new HashMap<>();
 
-  /** While there are none, nobody looks at the ancestors of what has changed. */
+  /** The number of recursive watches. Without any, events skip the walk over ancestors. */
   private int recursive;
 
-  /**
-   * Adds a watch.
-   *
-   * @throws RequestException if the watcher has as many as it may, or the path is too long
-   */
+  /** Adds a watch. Fails if the path is too long or the watcher is at its limit. */
   void add(String path, W watcher, int mode) {
-    if (path.length() > Limits.PATH_BYTES_MAX) { // there can be no such node
-      throw new RequestException(KeeperCode.BAD_ARGUMENTS);
+    if (path.length() > Limits.PATH_BYTES_MAX) {
+      throw new ZnodeException(KeeperCode.BAD_ARGUMENTS);
     }
-    if (byWatcher.getOrDefault(watcher, Set.of()).size() >= ZooKeeperLimits.WATCHED_PATHS_MAX) {
-      throw new RequestException(KeeperCode.QUOTA_EXCEEDED);
+    if (byWatcher.getOrDefault(watcher, Set.of()).size() >= ZnodeLimits.WATCHED_PATHS_MAX) {
+      throw new ZnodeException(KeeperCode.QUOTA_EXCEEDED);
     }
     int before =
         byPath.computeIfAbsent(path, unwatched -> new LinkedHashMap<>(4)).getOrDefault(watcher, 0);
     set(path, watcher, before, before | mode);
   }
 
-  /** Removes the modes; false if the watcher had none of them there. */
-  boolean remove(String path, W watcher, int modes) {
+  void remove(String path, W watcher, int modes) {
     int before = modes(path, watcher);
     set(path, watcher, before, before & ~modes);
-    return (before & modes) != 0;
   }
 
   int modes(String path, W watcher) {
@@ -67,7 +57,7 @@ final class WatchTable<W> {
     if (watchers.isEmpty()) {
       byPath.remove(path);
     }
-    forget(path, watcher);
+    unindex(path, watcher);
   }
 
   private void count(int before, int after) {
@@ -75,7 +65,7 @@ final class WatchTable<W> {
     recursive -= (before & WatchMode.RECURSIVE) / WatchMode.RECURSIVE;
   }
 
-  private void forget(String path, W watcher) {
+  private void unindex(String path, W watcher) {
     Set<String> paths = byWatcher.get(watcher);
     if (paths != null) {
       paths.remove(path);
@@ -91,20 +81,18 @@ final class WatchTable<W> {
     }
   }
 
-  /**
-   * Who is to be told that something happened at the path; those that watched for once are gone.
-   */
+  /** Returns the watchers of a changed path, and removes their one-time watches. */
   Set<W> trigger(String path) {
-    Set<W> told = new LinkedHashSet<>();
+    Set<W> triggered = new LinkedHashSet<>();
     Map<W, Integer> here = byPath.get(path);
     if (here != null) {
       Iterator<Map.Entry<W, Integer>> each = here.entrySet().iterator();
       while (each.hasNext()) {
         Map.Entry<W, Integer> watcher = each.next();
-        told.add(watcher.getKey());
+        triggered.add(watcher.getKey());
         int left = watcher.getValue() & ~WatchMode.ONCE;
         if (left == 0) {
-          forget(path, watcher.getKey());
+          unindex(path, watcher.getKey());
           each.remove();
         } else {
           watcher.setValue(left);
@@ -116,20 +104,20 @@ final class WatchTable<W> {
     }
     if (recursive > 0) {
       for (int end = path.lastIndexOf('/'); end >= 0 && path.length() > 1; ) {
-        addRecursive(end == 0 ? "/" : path.substring(0, end), told);
+        addRecursive(end == 0 ? "/" : path.substring(0, end), triggered);
         end = end == 0 ? -1 : path.lastIndexOf('/', end - 1);
       }
     }
-    return told;
+    return triggered;
   }
 
-  private void addRecursive(String ancestor, Set<W> told) {
+  private void addRecursive(String ancestor, Set<W> triggered) {
     byPath
         .getOrDefault(ancestor, Map.of())
         .forEach(
             (watcher, modes) -> {
               if ((modes & WatchMode.RECURSIVE) != 0) {
-                told.add(watcher);
+                triggered.add(watcher);
               }
             });
   }
@@ -142,7 +130,6 @@ final class WatchTable<W> {
     return byPath.values().stream().mapToInt(Map::size).sum();
   }
 
-  /** Everybody who watches anything. */
   Set<W> watchers() {
     return Set.copyOf(byWatcher.keySet());
   }

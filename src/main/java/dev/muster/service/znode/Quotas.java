@@ -1,4 +1,4 @@
-package dev.muster.protocol.zookeeper;
+package dev.muster.service.znode;
 
 import dev.muster.access.Verb;
 import dev.muster.core.Bytes;
@@ -12,40 +12,31 @@ import java.util.regex.Pattern;
 import org.jboss.logging.Logger;
 
 /**
- * How much may be at and under a path, as clients say under {@code /zookeeper/quota}. Judged by
- * what this node has applied, as ZooKeeper does it; of several limits the nearest one holds.
+ * The quotas that clients set under {@code /zookeeper/quota}. As in ZooKeeper, they are checked
+ * against this node's state, and only the nearest ancestor's quota applies.
  */
 final class Quotas {
   private static final Logger LOG = Logger.getLogger(Quotas.class);
   private static final long WARNING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private static final String LIMITS = "zookeeper_limits";
-  private static final String USE = "zookeeper_stats";
+  private static final String STATS = "zookeeper_stats";
 
   private final boolean isEnforced;
   private final AtomicLong warnedNanos = new AtomicLong(System.nanoTime() - WARNING_NANOS);
 
-  /**
-   * @param isEnforced whether what would pass a hard limit is refused
-   */
   Quotas(boolean isEnforced) {
     this.isEnforced = isEnforced;
   }
 
-  /** Whether there are any. */
   static boolean areSet(State state) {
-    Node quota = state.tree().find(Names.QUOTA);
+    Node quota = state.tree().find(ZnodePaths.QUOTA);
     return quota != null && !quota.children().isEmpty();
   }
 
-  /**
-   * Whether a change is to be refused. One that passes a soft limit is only told in the log.
-   *
-   * @param bytes that it makes data longer by; negative for shorter
-   * @param nodes that it creates
-   */
-  boolean refuses(State state, Path path, long bytes, int nodes) {
-    Node quota = state.tree().find(Names.QUOTA);
+  /** Returns whether adding these bytes and nodes is rejected. Soft violations are only logged. */
+  boolean rejects(State state, Path path, long bytes, int nodes) {
+    Node quota = state.tree().find(ZnodePaths.QUOTA);
     Path limited = null;
     String limits = "";
     for (int depth = 0; quota != null; depth++) {
@@ -59,49 +50,49 @@ final class Quotas {
     if (limited == null) {
       return false;
     }
-    Node used = state.tree().find(ClientPaths.toTree(state, limited));
+    Node used = state.tree().find(ZnodePaths.toTree(state, limited));
     long count = used == null ? 0 : used.subtreeNodes();
     long length = used == null ? 0 : used.subtreeDataBytes();
-    return (nodes != 0 && refuses(limited, limits, "count", "countHardLimit", count + nodes))
-        || (bytes != 0 && refuses(limited, limits, "bytes", "byteHardLimit", length + bytes));
+    return (nodes != 0 && rejects(limited, limits, "count", "countHardLimit", count + nodes))
+        || (bytes != 0 && rejects(limited, limits, "bytes", "byteHardLimit", length + bytes));
   }
 
-  /** A hard limit takes the place of a soft one. */
-  private boolean refuses(Path path, String limits, String soft, String hard, long wanted) {
+  /** A hard limit overrides the soft one. */
+  private boolean rejects(Path path, String limits, String soft, String hard, long wanted) {
     long hardLimit = limit(limits, hard);
     long limit = hardLimit < 0 ? limit(limits, soft) : hardLimit;
     if (limit < 0 || wanted <= limit) {
       return false;
     }
-    boolean isRefused = isEnforced && hardLimit >= 0;
+    boolean rejected = isEnforced && hardLimit >= 0;
     long last = warnedNanos.get();
     long now = System.nanoTime();
     if (now - last >= WARNING_NANOS && warnedNanos.compareAndSet(last, now)) {
       LOG.warnf(
           "ZooKeeper quota exceeded on %s: %s would be %d, limit %d%s",
-          path, soft, wanted, limit, isRefused ? "; request rejected" : "");
+          path, soft, wanted, limit, rejected ? "; request rejected" : "");
     }
-    return isRefused;
+    return rejected;
   }
 
-  /** The number behind a name in {@code count=5,bytes=-1=;countHardLimit=7}; -1 for none. */
+  /** Reads a value from {@code count=5,bytes=-1=;countHardLimit=7}, or returns -1. */
   private static long limit(String limits, String name) {
     Matcher found = Pattern.compile("(?:^|[,;])" + name + "=(\\d{1,18})(?!\\d)").matcher(limits);
     return found.find() ? Long.parseLong(found.group(1)) : -1;
   }
 
-  /** What clients read of a node: of one that tells how much is used, just that. */
-  static Node shown(State state, Visitor visitor, Path path, Node node) {
-    int depth = path.depth() - Names.QUOTA.depth() - 1;
-    if (depth < 1 || !path.name().equals(USE) || !path.isAtOrUnder(Names.QUOTA)) {
+  /** Fills a statistics node with the current usage. Returns other nodes unchanged. */
+  static Node withUsage(State state, ZnodeCaller caller, Path path, Node node) {
+    int depth = path.depth() - ZnodePaths.QUOTA.depth() - 1;
+    if (depth < 1 || !path.name().equals(STATS) || !path.isAtOrUnder(ZnodePaths.QUOTA)) {
       return node;
     }
     Path limited = Path.ROOT;
     for (int i = 0; i < depth; i++) {
-      limited = limited.child(path.segment(Names.QUOTA.depth() + i));
+      limited = limited.child(path.segment(ZnodePaths.QUOTA.depth() + i));
     }
-    limited = ClientPaths.toTree(state, limited);
-    boolean isHidden = Shown.isHidden(limited) || !visitor.may(Verb.READ, limited);
+    limited = ZnodePaths.toTree(state, limited);
+    boolean isHidden = Visibility.isHidden(limited) || !caller.may(Verb.READ, limited);
     Node used = isHidden ? null : state.tree().find(limited);
     long count = used == null ? 0 : used.subtreeNodes();
     long bytes = used == null ? 0 : used.subtreeDataBytes();

@@ -1,0 +1,79 @@
+package dev.muster.protocol.zookeeper;
+
+import dev.muster.core.Acl;
+import dev.muster.core.Life;
+import dev.muster.service.znode.KeeperCode;
+import dev.muster.service.znode.ZnodeStat;
+import java.io.IOException;
+import java.util.List;
+import org.apache.jute.InputArchive;
+import org.apache.jute.Record;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.ClientInfo;
+import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.data.Stat;
+import org.apache.zookeeper.proto.ReplyHeader;
+import org.apache.zookeeper.proto.WatcherEvent;
+import org.apache.zookeeper.proto.WhoAmIResponse;
+import org.jspecify.annotations.Nullable;
+
+/** Converts between ZooKeeper's wire records and the service's values. */
+final class Jute {
+  private static final int NOTIFICATION_XID = -1;
+  private static final int CONNECTED = 3;
+
+  private Jute() {}
+
+  static <R extends Record> R read(R record, InputArchive in) throws IOException {
+    record.deserialize(in, "request");
+    return record;
+  }
+
+  static Stat stat(@Nullable ZnodeStat node) {
+    if (node == null) {
+      return new Stat();
+    }
+    var stat = node.stat();
+    return new Stat(
+        stat.createdRevision(),
+        stat.modifiedRevision(),
+        stat.createdMillis(),
+        stat.modifiedMillis(),
+        stat.version(),
+        2 * stat.childrenCreated() - node.children(), // creations plus deletions
+        stat.attributesVersion(),
+        stat.life() instanceof Life.Ephemeral ephemeral ? ephemeral.session() : 0,
+        node.dataLength(),
+        node.children(),
+        stat.childrenRevision());
+  }
+
+  static List<Acl.Rule> rules(@Nullable List<ACL> acl) {
+    return acl == null ? List.of() : acl.stream().map(Jute::rule).toList();
+  }
+
+  private static Acl.Rule rule(ACL entry) {
+    Id id = entry.getId();
+    return new Acl.Rule(entry.getPerms(), new Acl.Who(text(id.getScheme()), text(id.getId())));
+  }
+
+  /** Kazoo sends an empty string as null. */
+  static String text(@Nullable String value) {
+    return value == null ? "" : value;
+  }
+
+  static ACL acl(Acl.Rule rule) {
+    return new ACL(rule.permissions(), new Id(rule.who().scheme(), rule.who().id()));
+  }
+
+  static Record whoAmI(List<Acl.Who> ids) {
+    return new WhoAmIResponse(
+        ids.stream().map(id -> new ClientInfo(id.scheme(), id.id())).toList());
+  }
+
+  static byte[] event(int type, String path, long zxid) {
+    return Outbox.encode(
+        new ReplyHeader(NOTIFICATION_XID, zxid, KeeperCode.OK),
+        new WatcherEvent(type, CONNECTED, path));
+  }
+}

@@ -1,0 +1,83 @@
+package dev.muster.service;
+
+import dev.muster.access.AccessNodes;
+import dev.muster.access.Address;
+import dev.muster.access.Identity;
+import dev.muster.access.Rights;
+import dev.muster.core.Node;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the {@link Policy} synchronously to a long-lived connection, whose requests are too
+ * frequent for a {@link Call} each. Only denials are audited, and nothing is rate-limited.
+ *
+ * <p>The identity and its grants are cached until any token or role changes. Thread-safe.
+ */
+public final class ConnectionAccess {
+  private final Policy policy;
+  private final String address;
+  private final Supplier<Identity> credentials;
+  private volatile Resolved resolved;
+
+  /** What the credentials meant at one version of the access data. */
+  private record Resolved(@Nullable Node accessData, boolean valid, Identity who, Rights rights) {}
+
+  /** Authenticates a connection. The supplier throws a {@link ServiceException} once revoked. */
+  public ConnectionAccess(Policy policy, String address, Supplier<Identity> credentials) {
+    this.policy = policy;
+    this.address = address;
+    this.credentials = credentials;
+    this.resolved = resolve();
+  }
+
+  public Identity identity() {
+    return current().who();
+  }
+
+  public boolean isRevoked() {
+    return !current().valid();
+  }
+
+  public Rights rights() {
+    return current().rights();
+  }
+
+  /** Returns the error for a permission that {@link #rights} do not include. */
+  public ServiceException denial(Permission missing) {
+    return policy.denial(identity(), missing);
+  }
+
+  /** Audits a failed request without waiting for the write, which would stall the connection. */
+  public void audit(Action action, Address subject, ServiceException error) {
+    new Call(policy, Caller.at(address, ""))
+        .authenticate(this::identity)
+        .about(subject)
+        .reject(action, error)
+        .subscribe()
+        .with(written -> {});
+  }
+
+  private Resolved current() {
+    Resolved last = resolved;
+    if (last.who() != Identity.ANYONE && last.accessData() != accessData()) {
+      last = resolve();
+      resolved = last;
+    }
+    return last;
+  }
+
+  private Resolved resolve() {
+    Node version = accessData(); // Read first, so that the grants are at least as new.
+    try {
+      Identity who = credentials.get();
+      return new Resolved(version, true, who, policy.rights(who));
+    } catch (ServiceException revoked) {
+      return new Resolved(version, false, Caller.UNAUTHENTICATED, Rights.NONE);
+    }
+  }
+
+  private @Nullable Node accessData() {
+    return policy.ledger().local().tree().find(AccessNodes.PATH);
+  }
+}

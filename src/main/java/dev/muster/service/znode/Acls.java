@@ -1,0 +1,96 @@
+package dev.muster.service.znode;
+
+import dev.muster.core.Acl;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import javax.security.auth.x500.X500Principal;
+
+/** Validates ACLs and derives the identities in them. */
+final class Acls {
+  static final String DIGEST = "digest";
+  static final String IP = "ip";
+
+  static final String X509 = "x509";
+
+  /** Identifies a client by the name of its token. */
+  static final String MUSTER = "muster";
+
+  private static final String WORLD = "world";
+  private static final String AUTH = "auth";
+  private static final Acl.Who ANYONE = new Acl.Who(WORLD, "anyone");
+
+  private Acls() {}
+
+  /** Expands {@code auth} to the caller's identities, or fails with {@code INVALID_ACL}. */
+  static Acl validate(List<Acl.Rule> requested, List<Acl.Who> callerIds) {
+    List<Acl.Rule> rules = new ArrayList<>();
+    for (Acl.Rule each : requested) {
+      if (rules.size() > ZnodeLimits.ACL_RULES_MAX) {
+        throw new ZnodeException(KeeperCode.INVALID_ACL);
+      }
+      Acl.Who who = each.who();
+      if (who.scheme().equals(AUTH)) {
+        List<Acl.Who> authenticated =
+            callerIds.stream().filter(known -> !known.scheme().equals(IP)).toList();
+        if (authenticated.isEmpty()) {
+          throw new ZnodeException(KeeperCode.INVALID_ACL);
+        }
+        authenticated.forEach(known -> rules.add(new Acl.Rule(each.permissions(), known)));
+      } else if (isValid(who)) {
+        rules.add(each);
+      } else {
+        throw new ZnodeException(KeeperCode.INVALID_ACL);
+      }
+    }
+    if (rules.isEmpty()) {
+      throw new ZnodeException(KeeperCode.INVALID_ACL);
+    }
+    return new Acl(rules.stream().distinct().toList());
+  }
+
+  private static boolean isValid(Acl.Who who) {
+    if (who.id().indexOf('\n') >= 0) {
+      return false;
+    }
+    return switch (who.scheme()) {
+      case WORLD -> who.equals(ANYONE);
+      case DIGEST -> who.id().split(":").length == 2;
+      case IP -> Acl.isRange(who.id());
+      case MUSTER -> !who.id().isEmpty();
+      case X509 -> isSubject(who.id());
+      default -> false;
+    };
+  }
+
+  private static boolean isSubject(String name) {
+    try {
+      return !new X500Principal(name).getName().isEmpty();
+    } catch (IllegalArgumentException malformed) {
+      return false;
+    }
+  }
+
+  static Acl.Rule maskDigest(Acl.Rule rule) {
+    return rule.who().scheme().equals(DIGEST)
+        ? new Acl.Rule(
+            rule.permissions(), new Acl.Who(DIGEST, rule.who().id().replaceAll(":.*", ":x")))
+        : rule;
+  }
+
+  /** Returns the identity for {@code name:password}. */
+  static Acl.Who digest(byte[] nameAndPassword) {
+    String text = new String(nameAndPassword, StandardCharsets.UTF_8);
+    try {
+      byte[] hash =
+          MessageDigest.getInstance("SHA-1").digest(text.getBytes(StandardCharsets.UTF_8));
+      String name = text.split(":", 2)[0];
+      return new Acl.Who(DIGEST, name + ":" + Base64.getEncoder().encodeToString(hash));
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException("SHA-1 is not available.", impossible);
+    }
+  }
+}

@@ -1,0 +1,169 @@
+package dev.muster.service.znode;
+
+import dev.muster.core.Bytes;
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.core.Event;
+import dev.muster.core.Guard;
+import dev.muster.core.LimitExceededException;
+import dev.muster.core.Limits;
+import dev.muster.core.Path;
+import dev.muster.core.Refusal;
+import dev.muster.core.Reply;
+import dev.muster.core.State;
+import dev.muster.discovery.DiscoveryException;
+import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.ledger.RefusedException;
+import dev.muster.service.znode.Transaction.Result;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/** Collects a transaction's guards and changes, and maps the reply back to its operations. */
+final class CommandBuilder {
+  private static final Logger LOG = Logger.getLogger(CommandBuilder.class);
+
+  /** Derives the error code from the state machine's reason. */
+  static final int DEFAULT_CODE = 0;
+
+  private final ZnodeSession session;
+  private final List<Guard> guards = new ArrayList<>();
+  private final List<Change> changes = new ArrayList<>();
+
+  /** One for each guard, then one for each change, which is how a rejection is indexed. */
+  private final List<Origin> origins = new ArrayList<>();
+
+  /** The guards added by {@link #requireOnce}, by the node they check. */
+  private final Map<Path, Set<Guard>> checked = new HashMap<>();
+
+  private int operations;
+  private boolean failed;
+
+  private record Origin(int operation, int errorCode) {}
+
+  CommandBuilder(ZnodeSession session) {
+    this.session = session;
+    require(session.guard());
+  }
+
+  /** Adds an operation. Those after an invalid one are only counted. */
+  void addOperation(Runnable build) {
+    operations++;
+    try {
+      if (!failed) {
+        build.run();
+      }
+    } catch (ZnodeException invalid) {
+      fail(invalid.code(), invalid);
+    } catch (InvalidInstanceException | LimitExceededException invalid) {
+      fail(KeeperCode.BAD_ARGUMENTS, invalid);
+    } catch (DiscoveryException full) {
+      fail(KeeperCode.QUOTA_EXCEEDED, full);
+    }
+  }
+
+  /** Adds a guard that never holds, so that the failure of an earlier one takes precedence. */
+  private void fail(int code, RuntimeException cause) {
+    LOG.debugf("session %x: %s", session.id(), cause.getMessage());
+    require(new Guard.Absent(Path.ROOT), code);
+    failed = true;
+  }
+
+  void require(Guard guard) {
+    require(guard, DEFAULT_CODE);
+  }
+
+  /** Adds a condition that is evaluated after the changes added so far. */
+  void require(Guard guard, int errorCode) {
+    if (changes.isEmpty() && guards.size() < Limits.TRANSACTION_GUARDS_MAX) {
+      guards.add(guard);
+    } else {
+      changes.add(new Change.Require(guard));
+    }
+    origins.add(new Origin(operations - 1, errorCode));
+  }
+
+  /**
+   * Adds a guard that keeps holding until this transaction deletes the node. Repeating it for each
+   * operation of a multi would use up the transaction's limits.
+   */
+  void requireOnce(Path node, Guard guard, int errorCode) {
+    if (checked.computeIfAbsent(node, first -> new HashSet<>()).add(guard)) {
+      require(guard, errorCode);
+    }
+  }
+
+  /** Adds the current operation's only change. */
+  void add(Change change) {
+    changes.add(change);
+    origins.add(new Origin(operations - 1, DEFAULT_CODE));
+    if (change instanceof Change.Delete) {
+      checked.remove(change.path());
+    }
+  }
+
+  Command.Transact build() {
+    return new Command.Transact(guards, changes);
+  }
+
+  /** Returns the results if the first condition after the session's is a denial, otherwise null. */
+  @Nullable List<Result> denied() {
+    return failed && origins.size() == 2 && origins.get(1).errorCode() == KeeperCode.NO_AUTH
+        ? errors(origins.get(1).operation(), KeeperCode.NO_AUTH)
+        : null;
+  }
+
+  /** Returns the results of a rejected command, or throws if the session has ended or moved. */
+  List<Result> rejected(Reply.Refused reply) {
+    LOG.debugf("session %x: %s", session.id(), reply.detail());
+    if (reply.index() == 0 || reply.why() == Refusal.NO_SESSION) {
+      throw new RefusedException(reply);
+    }
+    Origin origin = origins.get(reply.index());
+    return errors(
+        origin.operation(),
+        origin.errorCode() == DEFAULT_CODE ? KeeperCode.of(reply.why()) : origin.errorCode());
+  }
+
+  private List<Result> errors(int culprit, int code) {
+    List<Result> results = new ArrayList<>(operations);
+    for (int i = 0; i < operations; i++) {
+      int other = i < culprit ? KeeperCode.OK : KeeperCode.RUNTIME_INCONSISTENCY;
+      results.add(new Result(false, i == culprit ? code : other, "", null));
+    }
+    return results;
+  }
+
+  /** Returns the results of an applied command, given the event of each change. */
+  List<Result> applied(State state, Reply.Done reply, Iterator<Event> events) {
+    List<Result> results = new ArrayList<>(Collections.nCopies(operations, Result.CHECKED));
+    for (int i = 0; i < changes.size(); i++) {
+      if (!(changes.get(i) instanceof Change.Require)) {
+        Reply.Outcome outcome = reply.outcomes().get(i);
+        ZnodeStat stat =
+            events.hasNext()
+                ? ZnodeStat.of(CuratorInstances.render(state, outcome.path(), events.next().node()))
+                : approximateStat(outcome, changes.get(i).data());
+        String path = ZnodePaths.toClient(outcome.path()).toString();
+        results.set(
+            origins.get(guards.size() + i).operation(),
+            new Result(true, KeeperCode.OK, path, stat));
+      }
+    }
+    return results;
+  }
+
+  /** Installing a snapshot discards the events, and with them the number of children. */
+  private static @Nullable ZnodeStat approximateStat(Reply.Outcome outcome, @Nullable Bytes data) {
+    return outcome.stat() == null
+        ? null
+        : new ZnodeStat(outcome.stat(), data == null ? 0 : data.length(), 0);
+  }
+}

@@ -1,0 +1,94 @@
+package dev.muster.service.znode;
+
+import dev.muster.core.Change;
+import dev.muster.core.Guard;
+import dev.muster.core.Life;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.discovery.Discovery;
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.Instance;
+import dev.muster.discovery.InstanceKey;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+
+/**
+ * Turns writes to instance nodes into catalog changes. Decisions use this node's state, and guards
+ * verify them when the command is applied.
+ */
+final class Registrations {
+  private final State state;
+  private final CommandBuilder command;
+
+  Registrations(State state, CommandBuilder command) {
+    this.state = state;
+    this.command = command;
+  }
+
+  /** Returns whether this is the empty container that Curator creates for a service. */
+  boolean isNewService(Path path, byte @Nullable [] data, Life life) {
+    if (path.depth() != InstanceKey.SERVICE_DEPTH
+        || !path.isAtOrUnder(InstanceKey.SERVICES)
+        || !ZnodePaths.isNamespace(state, path.segment(1))
+        || !life.equals(Life.container())
+        || (data != null && data.length > 0)) {
+      return false;
+    }
+    Node services = state.tree().find(InstanceKey.namespacePath(path.segment(1)));
+    if (services != null && services.child(path.name()) == null) {
+      DiscoveryLimits.demandRoomForService(services);
+    }
+    return InstanceKey.servicePath(path.segment(1), path.name()).equals(path);
+  }
+
+  Change.Create create(Path path, byte @Nullable [] data, Life life, boolean sequential) {
+    CuratorInstances.Parsed parsed = CuratorInstances.read(data);
+    String id = sequential ? path.name() + ZnodePaths.FIRST_NUMBER : path.name();
+    return new Change.Create(
+        path, parsed.stored(), admit(path, id, parsed.instance()), life, sequential);
+  }
+
+  /** Updates an instance. Its attributes update too if it has moved to another host. */
+  Change update(Path path, byte @Nullable [] data) {
+    CuratorInstances.Parsed parsed = CuratorInstances.read(data);
+    PSortedMap<String, String> attributes = admit(path, path.name(), parsed.instance());
+    Node node = state.tree().find(path);
+    if (node == null || node.attributes().equals(attributes)) {
+      return new Change.SetData(path, parsed.stored());
+    }
+    command.require(
+        new Guard.AttributesVersion(path, node.stat().attributesVersion()),
+        KeeperCode.OPERATION_TIMEOUT);
+    return new Change.Put(path, parsed.stored(), attributes);
+  }
+
+  /**
+   * Returns the instance's attributes. If they are outdated on apply, the client gets a retryable
+   * error.
+   */
+  private PSortedMap<String, String> admit(Path path, String id, Instance instance) {
+    Discovery.Admission admission =
+        Discovery.admit(new InstanceKey(path.segment(1), path.segment(2), id), instance, state);
+    command.require(admission.standing(), KeeperCode.OPERATION_TIMEOUT);
+    return admission.attributes();
+  }
+
+  /**
+   * Checks the version that {@link CuratorInstances#render} reports, which is not the stored one.
+   */
+  void requireVersion(Path path, int version) {
+    Node instance = state.tree().find(path);
+    if (instance == null) {
+      command.require(new Guard.Version(path, version));
+      return;
+    }
+    if (CuratorInstances.render(state, path, instance).stat().version() != version) {
+      throw new ZnodeException(KeeperCode.BAD_VERSION);
+    }
+    command.require(new Guard.Version(path, instance.stat().version()));
+    command.require(
+        new Guard.AttributesVersion(path, instance.stat().attributesVersion()),
+        KeeperCode.BAD_VERSION);
+  }
+}

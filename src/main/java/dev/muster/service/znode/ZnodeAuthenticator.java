@@ -1,0 +1,86 @@
+package dev.muster.service.znode;
+
+import dev.muster.access.AccessException;
+import dev.muster.access.ClientCertificate;
+import dev.muster.access.Holder;
+import dev.muster.access.Identity;
+import dev.muster.access.Token;
+import dev.muster.access.Tokens;
+import dev.muster.core.Acl;
+import dev.muster.service.ConnectionAccess;
+import dev.muster.service.Policy;
+import dev.muster.service.access.AuthenticationService;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Identifies ZooKeeper clients, which all get the roles of {@code zookeeper:anyone} as well. */
+public final class ZnodeAuthenticator {
+  private final Policy policy;
+  private final AuthenticationService authentication;
+  private final Tokens tokens;
+  private final boolean trusted;
+  private final Optional<String> superUser;
+
+  /**
+   * Creates an authenticator.
+   *
+   * @param trusted whether a client without a token has every permission
+   * @param superUser the {@code name:hash} that bypasses ACLs
+   */
+  public ZnodeAuthenticator(
+      Policy policy,
+      AuthenticationService authentication,
+      Tokens tokens,
+      boolean trusted,
+      Optional<String> superUser) {
+    this.policy = policy;
+    this.authentication = authentication;
+    this.tokens = tokens;
+    this.trusted = trusted;
+    this.superUser = superUser;
+  }
+
+  ConnectionAccess byCertificate(String address, @Nullable X509Certificate certificate) {
+    List<Holder> names = names(certificate);
+    return new ConnectionAccess(
+        policy,
+        address,
+        () -> trusted ? Identity.ANYONE : withSharedRoles(authentication.byCertificate(names)));
+  }
+
+  ConnectionAccess byToken(String address, String secret) {
+    return new ConnectionAccess(
+        policy, address, () -> withSharedRoles(authentication.bySecret(secret)));
+  }
+
+  private Identity withSharedRoles(Identity who) {
+    return authentication.withRolesOf(who, Holder.ANY_ZOOKEEPER_CLIENT);
+  }
+
+  private static List<Holder> names(@Nullable X509Certificate certificate) {
+    try {
+      return certificate == null ? List.of() : ClientCertificate.names(certificate);
+    } catch (AccessException unreadable) {
+      return List.of();
+    }
+  }
+
+  /** Returns null unless the secret is a valid API token. Sign-in secrets are not accepted. */
+  @Nullable Token findToken(String secret) {
+    try {
+      return tokens.authenticate(secret);
+    } catch (AccessException invalid) {
+      return null;
+    }
+  }
+
+  boolean isExpired(@Nullable Token token) {
+    return token != null && tokens.isExpired(token);
+  }
+
+  boolean isSuperUser(Acl.Who id) {
+    return superUser.filter(id.id()::equals).isPresent();
+  }
+}

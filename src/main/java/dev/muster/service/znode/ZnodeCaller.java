@@ -1,0 +1,188 @@
+package dev.muster.service.znode;
+
+import dev.muster.access.Address;
+import dev.muster.access.Rights;
+import dev.muster.access.Token;
+import dev.muster.access.Tokens;
+import dev.muster.access.TreeAddresses;
+import dev.muster.access.Verb;
+import dev.muster.core.Acl;
+import dev.muster.core.Guard;
+import dev.muster.core.Path;
+import dev.muster.discovery.InstanceKey;
+import dev.muster.service.Action;
+import dev.muster.service.ConnectionAccess;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.Permission;
+import dev.muster.service.ServiceException;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One connection's credentials. A request must pass both its roles and the znode's ACL. Only the
+ * connection's thread adds credentials; any thread may check them.
+ */
+public final class ZnodeCaller {
+  private final ZnodeAuthenticator authenticator;
+  private final String address;
+  private final @Nullable X509Certificate certificate;
+  private volatile ConnectionAccess access;
+  private volatile @Nullable Token token;
+  private volatile List<Acl.Who> aclIds;
+  private volatile boolean superUser;
+
+  ZnodeCaller(
+      ZnodeAuthenticator authenticator, String address, @Nullable X509Certificate certificate) {
+    this.authenticator = authenticator;
+    this.address = address;
+    this.certificate = certificate;
+    this.access = authenticator.byCertificate(address, certificate);
+    Acl.Who ip = new Acl.Who(Acls.IP, address);
+    this.aclIds =
+        certificate == null
+            ? List.of(ip)
+            : List.of(ip, new Acl.Who(Acls.X509, certificate.getSubjectX500Principal().getName()));
+  }
+
+  /** Returns whether the credential is a token that may not have been replicated here yet. */
+  public boolean isUnknownToken(@Nullable String scheme, byte @Nullable [] credential) {
+    String secret = tokenIn(scheme, credential);
+    return secret != null && authenticator.findToken(secret) == null;
+  }
+
+  /** Adds a credential, or fails with {@code AUTH_FAILED}. A token replaces an earlier one. */
+  public void authenticate(@Nullable String scheme, byte @Nullable [] credential) {
+    String secret = tokenIn(scheme, credential);
+    if (secret != null) {
+      useToken(secret);
+    } else if (Acls.DIGEST.equals(scheme)) {
+      addDigest(credential);
+    } else if (aclIds.stream().noneMatch(id -> id.scheme().equals(scheme))) {
+      throw new ZnodeException(KeeperCode.AUTH_FAILED);
+    }
+  }
+
+  /** Clients that only support digest authentication send their token as the password. */
+  private static @Nullable String tokenIn(@Nullable String scheme, byte @Nullable [] credential) {
+    String text = credential == null ? "" : new String(credential, StandardCharsets.UTF_8);
+    if (Acls.MUSTER.equals(scheme)) {
+      return text;
+    }
+    String password = text.substring(text.indexOf(':') + 1);
+    return Acls.DIGEST.equals(scheme) && Tokens.isToken(password) ? password : null;
+  }
+
+  private void useToken(String secret) {
+    Token found = authenticator.findToken(secret);
+    if (found == null) {
+      var error = new ServiceException(ErrorCode.INVALID_TOKEN, "The token is not valid.");
+      access.audit(Action.SIGN_IN, Address.of("access", "me"), error);
+      throw new ZnodeException(KeeperCode.AUTH_FAILED);
+    }
+    token = found;
+    access = authenticator.byToken(address, secret);
+    aclIds =
+        Stream.concat(idsWithoutToken(), Stream.of(new Acl.Who(Acls.MUSTER, found.name())))
+            .toList();
+  }
+
+  private void addDigest(byte @Nullable [] credential) {
+    if (credential == null
+        || credential.length > ZnodeLimits.CREDENTIAL_BYTES_MAX
+        || aclIds.size() >= ZnodeLimits.CREDENTIALS_MAX) {
+      throw new ZnodeException(KeeperCode.AUTH_FAILED);
+    }
+    Acl.Who id = Acls.digest(credential);
+    aclIds = Stream.concat(aclIds.stream(), Stream.of(id)).distinct().toList();
+    if (authenticator.isSuperUser(id)) {
+      superUser = true;
+    }
+  }
+
+  /** Returns the caller's identities without password hashes. */
+  public List<Acl.Who> whoAmI() {
+    String name = access.identity().name();
+    return Stream.concat(
+            name.isEmpty() ? Stream.empty() : Stream.of(new Acl.Who(Acls.MUSTER, name)),
+            idsWithoutToken().map(ZnodeCaller::withoutHash))
+        .toList();
+  }
+
+  private static Acl.Who withoutHash(Acl.Who id) {
+    return id.scheme().equals(Acls.DIGEST)
+        ? new Acl.Who(Acls.DIGEST, id.id().split(":", 2)[0])
+        : id;
+  }
+
+  private Stream<Acl.Who> idsWithoutToken() {
+    return aclIds.stream().filter(id -> !id.scheme().equals(Acls.MUSTER));
+  }
+
+  public boolean isRevokedOrExpired() {
+    return access.isRevoked()
+        || authenticator.isExpired(token)
+        || (certificate != null && certificate.getNotAfter().toInstant().isBefore(Instant.now()));
+  }
+
+  List<Acl.Who> aclIds() {
+    return aclIds;
+  }
+
+  /** Returns whether the ACL grants any of the permissions. */
+  boolean passes(Acl acl, int permissions) {
+    return superUser || acl == Acl.OPEN || acl.permits(permissions, aclIds);
+  }
+
+  /** Returns the guard that checks a node's ACL when a write is applied. */
+  Guard aclGuard(Path path, int permission) {
+    return superUser ? new Guard.Exists(path) : new Guard.Permitted(path, permission, aclIds);
+  }
+
+  boolean may(Verb verb, Path path) {
+    Rights rights = access.rights();
+    return rights == Rights.ALL
+        || rights.give(verb, address(path))
+        || (verb == Verb.READ && isPublic(path));
+  }
+
+  /** Returns whether the caller may read the node or one of its descendants. */
+  boolean canSee(Path path) {
+    Rights rights = access.rights();
+    return rights == Rights.ALL || rights.leadTo(Verb.READ, address(path)) || isPublic(path);
+  }
+
+  /** Fails with {@code NO_AUTH}, and audits that, unless a role allows the action. */
+  void require(Action action, Path path) {
+    boolean inServices = path.depth() > 1 && path.isAtOrUnder(InstanceKey.SERVICES);
+    Verb verb = action == Action.READ ? Verb.READ : inServices ? Verb.REGISTER : Verb.WRITE;
+    if (!may(verb, path)) {
+      throw deny(action, path, access.denial(new Permission(verb, address(path))));
+    }
+  }
+
+  /** Audits a denial, except of an anonymous read, and returns the error for the client. */
+  ZnodeException deny(Action action, Path path, ServiceException reason) {
+    if (action != Action.READ || !access.identity().name().isEmpty()) {
+      access.audit(action, TreeAddresses.plain(path.segments()), reason);
+    }
+    return new ZnodeException(KeeperCode.NO_AUTH);
+  }
+
+  /** A client's {@code /history} is its own data, not the configuration history. */
+  private static Address address(Path path) {
+    Path client = ZnodePaths.toClient(path);
+    return client.isAtOrUnder(ZnodePaths.HISTORY)
+        ? TreeAddresses.plain(client.segments())
+        : TreeAddresses.of(client.segments());
+  }
+
+  /** Every client reads {@code /zookeeper}, but the quotas in it disclose other paths. */
+  private static boolean isPublic(Path path) {
+    return path.isAtOrUnder(ZnodePaths.SYSTEM)
+        && (path.equals(ZnodePaths.QUOTA) || !path.isAtOrUnder(ZnodePaths.QUOTA));
+  }
+}

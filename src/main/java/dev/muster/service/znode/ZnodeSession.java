@@ -1,0 +1,14 @@
+package dev.muster.service.znode;
+
+import dev.muster.core.Bytes;
+import dev.muster.core.Guard;
+
+/** A session as one connection holds it. Resuming it on another connection changes the holder. */
+public record ZnodeSession(long id, long holder, int timeoutMillis, Bytes password) {
+  /** The result of resuming an unknown session, or with a wrong password. */
+  public static final ZnodeSession EXPIRED = new ZnodeSession(0, 0, 0, Bytes.wrap(new byte[16]));
+
+  Guard guard() {
+    return new Guard.SessionHeld(id, holder);
+  }
+}

@@ -1,0 +1,126 @@
+package dev.muster.service.znode;
+
+import dev.muster.core.Acl;
+import dev.muster.core.Bytes;
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.core.Guard;
+import dev.muster.core.Life;
+import dev.muster.core.Reply;
+import dev.muster.core.Session;
+import dev.muster.ledger.Ledger;
+import dev.muster.ledger.RefusedException;
+import dev.muster.ledger.UnavailableException;
+import dev.muster.session.Sessions;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Opens, resumes and closes sessions. A failed future means: try another node. */
+public final class ZnodeSessions {
+  private final Ledger ledger;
+  private final Sessions sessions;
+  private final ConsistentView view;
+
+  ZnodeSessions(Ledger ledger, Sessions sessions, ConsistentView view) {
+    this.ledger = ledger;
+    this.sessions = sessions;
+    this.view = view;
+  }
+
+  /** Waits briefly for this node to reach the newest revision that a client has seen. */
+  public CompletableFuture<?> catchUp(long revision) {
+    return ledger.at(revision).orTimeout(ZnodeLimits.CATCH_UP_MILLIS_MAX, TimeUnit.MILLISECONDS);
+  }
+
+  public CompletableFuture<ZnodeSession> open(int timeoutMillis, String address) {
+    createSystemNodes();
+    Command.OpenSession open = sessions.newSession(timeoutMillis, "ZooKeeper client at " + address);
+    var session = new ZnodeSession(open.id(), 0, timeoutMillis, open.secret());
+    return ledger.submit(open).thenCompose(reply -> whenVisible(revision(reply), session));
+  }
+
+  /** Opens a session that is not replicated, for reading without a quorum. */
+  public CompletableFuture<ZnodeSession> openReadOnly(int timeoutMillis, long seenRevision) {
+    Command.OpenSession local = sessions.newSession(timeoutMillis, "");
+    return whenVisible(
+        seenRevision, new ZnodeSession(local.id(), 0, timeoutMillis, local.secret()));
+  }
+
+  /** Takes a session over from its previous connection, or returns {@link ZnodeSession#EXPIRED}. */
+  public CompletableFuture<ZnodeSession> resume(long id, Bytes password, int timeoutMillis) {
+    long holder = ThreadLocalRandom.current().nextLong() | 1; // The first holder is 0.
+    var session = new ZnodeSession(id, holder, timeoutMillis, password);
+    Session stored = ledger.local().sessions().get(id);
+    // It may have just been opened on another node.
+    return stored != null
+        ? takeOver(stored, session)
+        : ledger.fresh().thenCompose(state -> takeOver(state.sessions().get(id), session));
+  }
+
+  private CompletableFuture<ZnodeSession> takeOver(@Nullable Session stored, ZnodeSession session) {
+    var expired = CompletableFuture.completedFuture(ZnodeSession.EXPIRED);
+    if (stored == null
+        || !MessageDigest.isEqual(stored.secret().array(), session.password().array())) {
+      return expired;
+    }
+    var held = ledger.submit(new Command.HoldSession(session.id(), session.holder()));
+    if (stored.ttlMillis() != session.timeoutMillis()) {
+      var setTimeout = new Command.SetTimeToLive(session.id(), session.timeoutMillis());
+      held = held.thenCompose(reply -> ledger.submit(setTimeout));
+    }
+    return held.thenCompose(
+        reply ->
+            reply instanceof Reply.Done done ? whenVisible(done.revision(), session) : expired);
+  }
+
+  public void heartbeat(ZnodeSession session) {
+    try {
+      sessions.heard(session.id());
+    } catch (UnavailableException leaderless) {
+      // Without a leader no session expires.
+    }
+  }
+
+  /** Returns false if the session has ended or moved to another connection. */
+  public boolean isHeld(ZnodeSession session) {
+    Session stored = ledger.local().sessions().get(session.id());
+    return stored != null && stored.holder() == session.holder();
+  }
+
+  /** Ends a session unless it has moved, and returns the revision. */
+  public CompletableFuture<Long> close(ZnodeSession session) {
+    var close = new Command.CloseSessions(List.of(session.guard()), List.of(session.id()));
+    return ledger.submit(close).thenApply(ZnodeSessions::revision);
+  }
+
+  /** Commands apply in order, so a session that is opened next finds these nodes. */
+  private void createSystemNodes() {
+    if (ledger.local().tree().find(ZnodePaths.CONFIG) == null) {
+      var unused =
+          ledger.submit(
+              new Command.Transact(
+                  List.of(new Guard.Absent(ZnodePaths.CONFIG)),
+                  List.of(
+                      new Change.Ensure(ZnodePaths.QUOTA, Life.persistent()),
+                      new Change.Ensure(ZnodePaths.CONFIG, Life.persistent()),
+                      new Change.Protect(ZnodePaths.CONFIG, Acl.READABLE))));
+    }
+  }
+
+  private CompletableFuture<ZnodeSession> whenVisible(long revision, ZnodeSession session) {
+    CompletableFuture<ZnodeSession> visible = new CompletableFuture<>();
+    view.whenAt(revision, () -> visible.complete(session));
+    return visible;
+  }
+
+  private static long revision(Reply reply) {
+    if (reply instanceof Reply.Done done) {
+      return done.revision();
+    }
+    throw new RefusedException((Reply.Refused) reply);
+  }
+}
