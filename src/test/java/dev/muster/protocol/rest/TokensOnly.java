@@ -1,5 +1,6 @@
 package dev.muster.protocol.rest;
 
+import dev.muster.cluster.Ports;
 import dev.muster.config.secret.Keys;
 import io.quarkus.test.junit.QuarkusTestProfile;
 import java.util.Map;
@@ -9,6 +10,12 @@ public class TokensOnly implements QuarkusTestProfile {
   @Override
   public Map<String, String> getConfigOverrides() {
     return Map.of(
+        "muster.dns.enabled",
+        "true",
+        "muster.dns.port",
+        Integer.toString(Ports.free()),
+        "muster.zookeeper.port",
+        Integer.toString(Ports.free()),
         "muster.checks.allow",
         "127.0.0.1",
         "muster.access.tokens-on-loopback",

@@ -1,0 +1,360 @@
+package dev.muster.protocol.contract;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.audit.DenialBudget;
+import dev.muster.audit.Journal;
+import dev.muster.protocol.contract.Protocol.Capability;
+import dev.muster.protocol.contract.ProtocolClient.Reason;
+import dev.muster.protocol.contract.ProtocolClient.RejectedException;
+import dev.muster.protocol.rest.Http;
+import dev.muster.protocol.rest.TokensOnly;
+import dev.muster.raft.Await;
+import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.TestProfile;
+import io.restassured.RestAssured;
+import io.restassured.path.json.JsonPath;
+import io.vertx.core.json.Json;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.jgroups.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The policy that every protocol adapter must apply. Fixtures are set up through the REST API. */
+@QuarkusTest
+@TestProfile(TokensOnly.class)
+class AdapterContractTest {
+  private static final String ITEM = "app.txt";
+
+  @ConfigProperty(name = "muster.data.dir")
+  Path data;
+
+  @Inject Journal journal;
+
+  private final List<ProtocolClient> clients = new ArrayList<>();
+  private String adminToken;
+  private String namespace;
+  private String base;
+
+  static Stream<Protocol> config() {
+    return Stream.of(Protocol.values()).filter(each -> each.has(Capability.CONFIG));
+  }
+
+  static Stream<Protocol> routing() {
+    return Stream.of(Protocol.values()).filter(each -> each.has(Capability.ROUTING));
+  }
+
+  @BeforeEach
+  void createNamespace() throws IOException {
+    Path file = data.resolve("admin-token");
+    Http.await("the admin token exists", () -> Files.exists(file));
+    adminToken = Files.readString(file).trim();
+    Http.await("the admin token is valid", () -> send("GET", "/access/me", "").statusCode() == 200);
+    namespace = "contract-" + UUID.randomUUID().toString().substring(0, 8);
+    base = "/namespaces/" + namespace;
+    admin("PUT", base, "");
+    publish("v1");
+  }
+
+  @BeforeEach
+  @AfterEach
+  void resetDenialBudget() {
+    DenialBudget.reset(journal);
+  }
+
+  @AfterEach
+  void disconnect() {
+    clients.forEach(ProtocolClient::close);
+  }
+
+  @ParameterizedTest
+  @MethodSource("config")
+  void deniesMissingAndInvalidTokens(Protocol protocol) throws Exception {
+    assertRejected(Reason.DENIED, () -> connect(protocol, null, "app").read(ITEM));
+    assertRejected(Reason.DENIED, () -> connect(protocol, "invalid", "app").read(ITEM));
+    assertEquals("v1", client(protocol, "read").read(ITEM));
+  }
+
+  @ParameterizedTest
+  @MethodSource("config")
+  void deniesAndAuditsRequestsWithoutPermission(Protocol protocol) throws Exception {
+    ProtocolClient client = client(protocol, "lock");
+    assertRejected(Reason.DENIED, () -> client.read(ITEM));
+    assertRejected(Reason.DENIED, () -> client.read("absent"));
+    assertRejected(Reason.DENIED, () -> client.write(ITEM, "v2"));
+    assertRejected(Reason.DENIED, () -> client.describe("cart", "a"));
+    assertDenialsAudited("lock", 4);
+  }
+
+  @ParameterizedTest
+  @MethodSource("config")
+  void roleChangesApplyToConnectedClients(Protocol protocol) throws Exception {
+    ProtocolClient client = client(protocol, "read");
+    assertEquals("v1", client.read(ITEM));
+    putRole(name("read"), "lock");
+    assertRejected(Reason.DENIED, () -> client.read(ITEM));
+  }
+
+  @ParameterizedTest
+  @MethodSource("config")
+  void revocationEndsReadsAndWatches(Protocol protocol) throws Exception {
+    ProtocolClient client = client(protocol, "read");
+    var changed = client.watch(ITEM);
+    admin("DELETE", "/access/tokens/" + name("read"), "");
+    publish("v2");
+    assertRejected(Reason.DENIED, () -> client.read(ITEM));
+    assertFalse(changed.get());
+  }
+
+  @ParameterizedTest
+  @MethodSource("config")
+  void wakesWatchersOnChange(Protocol protocol) throws Exception {
+    ProtocolClient client = client(protocol, "read");
+    var changed = client.watch(ITEM);
+    assertFalse(changed.isDone());
+    publish("v2");
+    assertTrue(changed.get());
+    assertEquals("v2", client.read(ITEM));
+  }
+
+  @ParameterizedTest
+  @MethodSource("config")
+  void rateLimitsOnlyProtocolsThatCanReportIt(Protocol protocol) throws Throwable {
+    ProtocolClient client = client(protocol, "read");
+    Executable burst =
+        () -> {
+          for (int i = 0; i < 100; i++) {
+            assertEquals("v1", client.read(ITEM));
+          }
+        };
+    long original =
+        admin("GET", "/cluster/settings", "").getLong("requestsPerSecond.identityReads");
+    limitReads(1);
+    try {
+      if (protocol.has(Capability.RATE_LIMIT)) {
+        assertRejected(Reason.THROTTLED, burst);
+      } else {
+        burst.execute();
+      }
+    } finally {
+      limitReads(original);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("config")
+  void returnsSecretsOnlyAsPlaintextAndWithReveal(Protocol protocol) throws Exception {
+    admin("PUT", base + "/configs/key.txt?secret=true", "hunter2");
+    assertRejected(Reason.DENIED, () -> client(protocol, "read").read("key.txt"));
+    assertDenialsAudited("read", 1);
+    ProtocolClient privileged = client(protocol, "read", "reveal");
+    if (protocol.has(Capability.REVEAL)) {
+      assertEquals("hunter2", privileged.read("key.txt"));
+    } else {
+      assertRejected(Reason.DENIED, () -> privileged.read("key.txt"));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("config")
+  void servesAndTracksCanariesOnlyForSelectedClients(Protocol protocol) throws Exception {
+    admin("PUT", base + "/rollouts/" + ITEM + "?clients=canary", "v2");
+    String token = token("read");
+    boolean selects = protocol.has(Capability.ROLLOUTS);
+    assertEquals("v1", connect(protocol, token, "stable").read(ITEM));
+    assertEquals(selects ? "v2" : "v1", connect(protocol, token, "canary").read(ITEM));
+    if (selects) {
+      String path = base + "/reports/" + ITEM;
+      Await.until(
+          "both deliveries are recorded", () -> admin("GET", path, "").getInt("clients") == 2);
+      JsonPath page = admin("GET", path, "");
+      assertEquals(List.of("canary", "stable"), page.getList("reports.client"));
+      assertEquals(
+          List.of(page.getInt("ofRollout"), page.getInt("current")),
+          page.getList("reports.revision"));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("config")
+  void cannotBypassReview(Protocol protocol) throws Exception {
+    assertBlocksWrites(protocol, Map.of("approvals", 1));
+  }
+
+  @ParameterizedTest
+  @MethodSource("config")
+  void cannotBypassAFreeze(Protocol protocol) throws Exception {
+    Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    var freeze =
+        Map.of(
+            "from",
+            now.minusSeconds(3_600).toString(),
+            "until",
+            now.plusSeconds(3_600).toString(),
+            "reason",
+            "release");
+    assertBlocksWrites(protocol, Map.of("freezes", List.of(freeze)));
+  }
+
+  private void assertBlocksWrites(Protocol protocol, Map<String, ?> rule) throws Exception {
+    ProtocolClient client = client(protocol, "read", "write", "publish");
+    boolean publishes = protocol.has(Capability.PUBLISH);
+    if (publishes) {
+      client.write(ITEM, "v2");
+    }
+    admin("PUT", base, rule);
+    assertRejected(publishes ? Reason.CONFLICT : Reason.DENIED, () -> client.write(ITEM, "v3"));
+    assertEquals(publishes ? "v2" : "v1", client.read(ITEM));
+  }
+
+  @ParameterizedTest
+  @MethodSource("routing")
+  void appliesWeightRules(Protocol protocol) throws Exception {
+    ProtocolClient client = clientOfTwoInstances(protocol);
+    admin(
+        "PUT",
+        base + "/services/cart/weights",
+        Map.of("weights", List.of(Map.of("where", "version=1", "weight", 0))));
+    assertEquals(Set.of("127.0.0.2"), client.route("cart"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("routing")
+  void excludesDrainingInstances(Protocol protocol) throws Exception {
+    ProtocolClient client = clientOfTwoInstances(protocol);
+    admin("PUT", base + "/services/cart/instances/i2/drain", "");
+    assertEquals(Set.of("127.0.0.1"), client.route("cart"));
+  }
+
+  private ProtocolClient clientOfTwoInstances(Protocol protocol) throws Exception {
+    for (String n : List.of("1", "2")) {
+      admin(
+          "PUT",
+          base + "/services/cart/instances/i" + n,
+          Map.of("address", "127.0.0." + n, "port", 80, "version", n));
+    }
+    ProtocolClient client = client(protocol, "read");
+    assertEquals(Set.of("127.0.0.1", "127.0.0.2"), client.route("cart"));
+    return client;
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void hidesHealthCheckHeadersFromReaders(Protocol protocol) throws Exception {
+    String instance = base + "/services/cart/instances/a";
+    var check =
+        Map.of(
+            "id",
+            "up",
+            "type",
+            "http",
+            "path",
+            "/q/health/live",
+            "headers",
+            Map.of("X-Key", "hunter2"));
+    admin(
+        "PUT",
+        instance,
+        Map.of("address", "127.0.0.1", "port", RestAssured.port, "checks", List.of(check)));
+    assertTrue(send("GET", instance, "").body().contains("hunter2"));
+    ProtocolClient client = client(protocol, "read");
+    Await.until("the instance is listed", () -> client.describe("cart", "a").contains("127.0.0.1"));
+    assertFalse(client.describe("cart", "a").contains("hunter2"));
+    admin("DELETE", instance, "");
+  }
+
+  private static void assertRejected(Reason reason, Executable request) {
+    RejectedException error = assertThrows(RejectedException.class, request);
+    assertEquals(reason, error.reason, error.getMessage());
+  }
+
+  private void assertDenialsAudited(String verb, int count) throws Exception {
+    Supplier<List<String>> outcomes =
+        () -> admin("GET", "/audit?who=" + name(verb), "").getList("records.outcome");
+    Await.until("the denials are audited", () -> outcomes.get().size() >= count);
+    assertEquals(Collections.nCopies(count, "refused"), outcomes.get());
+  }
+
+  private ProtocolClient client(Protocol protocol, String... verbs) throws IOException {
+    return connect(protocol, token(verbs), "app");
+  }
+
+  private ProtocolClient connect(Protocol protocol, @Nullable String token, String clientId)
+      throws IOException {
+    ProtocolClient client = protocol.connect(new ProtocolClient.Login(namespace, token, clientId));
+    clients.add(client);
+    return client;
+  }
+
+  /** Returns the name of the role and the token that have these verbs. */
+  private String name(String... verbs) {
+    return namespace + "-" + String.join("-", verbs);
+  }
+
+  private String token(String... verbs) {
+    String name = name(verbs);
+    putRole(name, verbs);
+    return admin("POST", "/access/tokens", Map.of("name", name, "roles", List.of(name)))
+        .getString("token");
+  }
+
+  private void putRole(String name, String... verbs) {
+    admin(
+        "PUT",
+        "/access/roles/" + name,
+        Map.of("grants", List.of(Map.of("verbs", verbs, "on", base))));
+  }
+
+  private void publish(String content) {
+    admin("PUT", base + "/configs/" + ITEM, content);
+  }
+
+  private void limitReads(long perSecond) {
+    admin(
+        "PUT",
+        "/cluster/settings",
+        Map.of("requestsPerSecond", Map.of("identityReads", perSecond)));
+  }
+
+  private JsonPath admin(String method, String path, Object body) {
+    var response = send(method, path, body);
+    assertEquals(2, response.statusCode() / 100, response.body());
+    return JsonPath.from(response.body());
+  }
+
+  private HttpResponse<String> send(String method, String path, Object body) {
+    String type = body instanceof String ? "text/plain" : "application/json";
+    String content = body instanceof String text ? text : Json.encode(body);
+    return Http.later(
+            method,
+            Http.API + path,
+            content,
+            "Authorization",
+            "Bearer " + adminToken,
+            "Content-Type",
+            type)
+        .join();
+  }
+}

@@ -1,0 +1,51 @@
+package dev.muster.protocol.contract;
+
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** A client of one protocol. It implements the methods that its capabilities cover. */
+interface ProtocolClient extends AutoCloseable {
+  record Login(String namespace, @Nullable String token, String clientId) {}
+
+  enum Reason {
+    DENIED,
+    THROTTLED,
+    CONFLICT
+  }
+
+  /** The server rejected a request. Any other failure must be a different exception. */
+  final class RejectedException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+    final Reason reason;
+
+    RejectedException(Reason reason, String detail) {
+      super(detail);
+      this.reason = reason;
+    }
+  }
+
+  default String read(String item) throws Exception {
+    throw new UnsupportedOperationException();
+  }
+
+  default void write(String item, String content) throws Exception {
+    throw new UnsupportedOperationException();
+  }
+
+  /** Returns once the server is watching. The result is true for a change, false if cut off. */
+  default CompletableFuture<Boolean> watch(String item) throws Exception {
+    throw new UnsupportedOperationException();
+  }
+
+  /** Returns the addresses that the client would send traffic to. */
+  default Set<String> route(String service) throws Exception {
+    throw new UnsupportedOperationException();
+  }
+
+  /** Returns everything that the protocol discloses about an instance. */
+  String describe(String service, String id) throws Exception;
+
+  @Override
+  default void close() {}
+}
