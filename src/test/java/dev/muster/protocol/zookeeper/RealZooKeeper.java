@@ -139,7 +139,8 @@ public final class RealZooKeeper implements Contestant {
 
   private boolean answers() {
     try {
-      return WireClient.fourLetters(address, "isro").equals("rw");
+      // A starting server can accept the connection and never close it.
+      return WireClient.fourLetters(address, "isro", Duration.ofSeconds(1)).equals("rw");
     } catch (IOException e) {
       return false;
     }

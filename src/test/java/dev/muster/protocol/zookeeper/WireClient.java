@@ -38,7 +38,13 @@ final class WireClient implements Closeable {
 
   /** What the server says to one of ZooKeeper's four-letter words. */
   static String fourLetters(InetSocketAddress address, String word) throws IOException {
+    return fourLetters(address, word, PATIENCE);
+  }
+
+  static String fourLetters(InetSocketAddress address, String word, Duration timeout)
+      throws IOException {
     try (WireClient client = new WireClient(address)) {
+      client.socket.setSoTimeout((int) timeout.toMillis());
       client.send(word.getBytes(StandardCharsets.US_ASCII));
       return new String(client.input.readAllBytes(), StandardCharsets.UTF_8);
     }
