@@ -1,5 +1,6 @@
 package dev.muster.protocol.rest.openapi;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.rest.binding.Endpoint;
 import dev.muster.protocol.rest.binding.JsonBodyReader.Component;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.OASFactory;
 import org.eclipse.microprofile.openapi.OASFilter;
 import org.eclipse.microprofile.openapi.models.Components;
@@ -99,8 +101,7 @@ public class OpenApiDocument implements OASFilter {
 
   /** Requires the components that are not nullable, unless the record only shares the name. */
   private static void markRequired(Schema schema, Class<?> record) {
-    List<Component> components =
-        Arrays.stream(record.getRecordComponents()).map(Component::of).toList();
+    List<Component> components = properties(record).toList();
     Set<String> names = components.stream().map(Component::name).collect(Collectors.toSet());
     if (schema.getProperties() != null && names.equals(schema.getProperties().keySet())) {
       Set<String> required =
@@ -108,6 +109,17 @@ public class OpenApiDocument implements OASFilter {
       components.stream().filter(Component::required).map(Component::name).forEach(required::add);
       schema.setRequired(required.isEmpty() ? null : List.copyOf(required));
     }
+  }
+
+  private static Stream<Component> properties(Class<?> record) {
+    return Arrays.stream(record.getRecordComponents())
+        .flatMap(
+            each ->
+                each.getAccessor().isAnnotationPresent(JsonUnwrapped.class)
+                        && each.getType().isRecord()
+                        && Component.of(each).required()
+                    ? properties(each.getType())
+                    : Stream.of(Component.of(each)));
   }
 
   private static Class<?> load(ClassInfo type) {

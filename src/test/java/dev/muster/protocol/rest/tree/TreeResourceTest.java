@@ -289,7 +289,8 @@ class TreeResourceTest {
     "/., dot-segment",
     "//b, empty-segment",
     "/b/, empty-segment",
-    "/a%2Fb, encoded-slash",
+    "/a%2F..%2Fb, dot-segment",
+    "/a%2F%2Fb, empty-segment",
     "/a;b, path-parameters",
     "/%FF, invalid-utf8",
     "/%C0%AE, invalid-utf8",
@@ -318,6 +319,15 @@ class TreeResourceTest {
         .then()
         .statusCode(200)
         .body(equalTo("x"));
+  }
+
+  @Test
+  void decodesThePathExactlyOnce() {
+    raw("x")
+        .put(tree + "/a%2Fb+c%252F?parents=true")
+        .then()
+        .statusCode(201)
+        .body("path", equalTo(path + "/a/b+c%2F"));
   }
 
   @Test
