@@ -9,6 +9,7 @@ import dev.muster.core.Path;
 import dev.muster.core.Reply;
 import dev.muster.core.Stat;
 import dev.muster.ledger.Ledger;
+import dev.muster.ledger.Precondition;
 import dev.muster.ledger.RefusedException;
 import dev.muster.ledger.RetryLoop;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ import org.pcollections.TreePMap;
  * @see Branches for where raw writes are refused
  */
 public final class RawTree {
-  /** How often a write without a demand is tried when others create or delete meanwhile. */
+  /** How often a write without a precondition is tried when others create or delete meanwhile. */
   private static final int ATTEMPTS_MAX = 8;
 
   private final Ledger ledger;
@@ -80,17 +81,17 @@ public final class RawTree {
 
   private static Command.Transact transact(Wish wish, @Nullable Node node) {
     Path path = wish.path();
-    Demand demand = wish.demand();
+    Precondition precondition = wish.precondition();
     if (wish.sequential()) {
       return new Command.Transact(List.of(), creation(wish));
     }
     boolean otherLife = node != null && !hasLife(node, wish.life());
-    if (demand instanceof Demand.Absent
-        || (demand instanceof Demand.Nothing && (node == null || otherLife))) {
+    if (precondition instanceof Precondition.Absent
+        || (precondition instanceof Precondition.None && (node == null || otherLife))) {
       return new Command.Transact(List.of(new Guard.Absent(path)), creation(wish));
     }
     List<Guard> guards = new ArrayList<>();
-    if (demand instanceof Demand.Modified modified) {
+    if (precondition instanceof Precondition.Modified modified) {
       guards.add(new Guard.Modified(path, modified.revision()));
     } else {
       guards.add(new Guard.Exists(path));
@@ -129,10 +130,11 @@ public final class RawTree {
     Node now = ledger.local().tree().find(wish.path());
     return switch (refused.why()) {
       case NODE_EXISTS ->
-          wish.demand() instanceof Demand.Nothing && (now == null || hasLife(now, wish.life()));
-      case NO_NODE -> wish.demand() instanceof Demand.Nothing;
+          wish.precondition() instanceof Precondition.None
+              && (now == null || hasLife(now, wish.life()));
+      case NO_NODE -> wish.precondition() instanceof Precondition.None;
       case REVISION_CONFLICT ->
-          !(wish.demand() instanceof Demand.Modified demanded)
+          !(wish.precondition() instanceof Precondition.Modified demanded)
               || (now != null && now.stat().modifiedRevision() == demanded.revision());
       default -> false;
     };
@@ -157,10 +159,11 @@ public final class RawTree {
    * @param recursive with all below it; otherwise a node with children is refused
    * @throws ReservedBranchException at once
    */
-  public CompletableFuture<Deleted> delete(Path path, boolean recursive, Demand demand) {
+  public CompletableFuture<Deleted> delete(
+      Path path, boolean recursive, Precondition precondition) {
     refuseReserved(path);
     List<Guard> guards =
-        demand instanceof Demand.Modified modified
+        precondition instanceof Precondition.Modified modified
             ? List.of(new Guard.Modified(path, modified.revision()))
             : List.of();
     Change change = recursive ? new Change.DeleteSubtree(path) : new Change.Delete(path);

@@ -3,6 +3,7 @@ package dev.muster.tree;
 import dev.muster.core.Bytes;
 import dev.muster.core.Life;
 import dev.muster.core.Path;
+import dev.muster.ledger.Precondition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,7 @@ public record Wish(
     @Nullable Life life,
     boolean sequential,
     boolean parents,
-    Demand demand) {
+    Precondition precondition) {
   Life lifeOfNew() {
     return life == null ? Life.persistent() : life;
   }

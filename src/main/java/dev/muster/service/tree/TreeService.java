@@ -35,7 +35,6 @@ import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.StreamEvent;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.session.Sessions;
-import dev.muster.tree.Demand;
 import dev.muster.tree.RawTree;
 import dev.muster.tree.Wish;
 import io.smallrye.mutiny.Uni;
@@ -133,8 +132,7 @@ public class TreeService {
   public Uni<Versioned<NodeWritten>> put(
       Call call, Path path, Bytes data, CreateOptions create, Precondition precondition) {
     var write =
-        new Wish(
-            path, data, create.life(), create.sequential(), create.parents(), demand(precondition));
+        new Wish(path, data, create.life(), create.sequential(), create.parents(), precondition);
     return perform(call, create.action(), Verb.WRITE, path)
         .submit(
             () -> {
@@ -158,7 +156,7 @@ public class TreeService {
       Call call, Path path, boolean recursive, Precondition precondition) {
     return perform(call, Action.NODE_DELETE, Verb.WRITE, path)
         .submit(
-            () -> call.fenced(tree, tree::over).delete(path, recursive, demand(precondition)),
+            () -> call.fenced(tree, tree::over).delete(path, recursive, precondition),
             done ->
                 Versioned.at(done.revision(), new NodeDeleted(path.toString(), done.revision())));
   }
@@ -187,17 +185,5 @@ public class TreeService {
   private static <T> Observation<T> absent(Path path) {
     return Observation.absent(
         () -> new ServiceException(ErrorCode.UNKNOWN_NODE, "Node " + path + " does not exist."));
-  }
-
-  private static Demand demand(Precondition precondition) {
-    if (precondition instanceof Precondition.Modified modified) {
-      return new Demand.Modified(modified.revision());
-    }
-    if (precondition instanceof Precondition.Absent) {
-      return new Demand.Absent();
-    }
-    return precondition instanceof Precondition.Present
-        ? new Demand.Present()
-        : new Demand.Nothing();
   }
 }
