@@ -61,16 +61,17 @@
     <enforcer-plugin.version>3.6.2</enforcer-plugin.version>
     <spotless-plugin.version>3.0.0</spotless-plugin.version>
 
-    <!-- Tests that take many minutes; the profile "soak" runs them too, and more of what others try. -->
-    <tests.excluded>soak</tests.excluded>
+    <!-- JUnit tag expressions that select a tier. The profiles below override them. -->
+    <tests.included>any() | none()</tests.included>
+    <tests.excluded>extended | upgrade | soak</tests.excluded>
     <tests.soak>false</tests.soak>
     <tests.timeout-seconds>2100</tests.timeout-seconds>
     <!-- The tag of tests that start the server in their own JVM. -->
     <tests.of-application>io.quarkus.test.junit.QuarkusTest</tests.of-application>
     <tests.of-application.phase>test</tests.of-application.phase>
     <!-- JVMs that live for seconds or minutes: what the better compiler gives comes too late for them. -->
-    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.jvm>
-    <argLine>${tests.jvm}</argLine>
+    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m</tests.jvm>
+    <argLine>${tests.jvm} -Xms1g -XX:ReservedCodeCacheSize=240m</argLine>
 
     <!-- Newer compilers warn of more: only the oldest one that builds this project may refuse. -->
     <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
@@ -398,40 +399,8 @@
         <configuration>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${error-prone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
-          <compilerArgs>
-            <!-- ReferenceEquality is off: that immutable values are the same reference is how change is detected here. -->
-            <!-- processing: annotations without a processor are Quarkus' daily bread; classfile: optional annotations of libraries. -->
-            <arg>-Xlint:all,-processing,-classfile</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:AnnotatedPackages=dev.muster -Xep:NullAway:ERROR -Xep:ReferenceEquality:OFF -XepOpt:NullAway:CheckOptionalEmptiness=true</arg>
-          </compilerArgs>
+          <proc>none</proc>
         </configuration>
-        <executions>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compilerArgs combine.self="override">
-                <arg>-Xlint:all,-processing,-classfile</arg>
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -Xep:ReferenceEquality:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:OFF -XepOpt:NullAway:AnnotatedPackages=dev.muster</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -441,6 +410,7 @@
           <execution>
             <id>default-test</id>
             <configuration>
+              <groups>(${tests.included}) &amp; !(${tests.excluded})</groups>
               <excludedGroups>${tests.of-application}</excludedGroups>
               <forkCount>2</forkCount>
             </configuration>
@@ -454,6 +424,11 @@
             </goals>
             <configuration>
               <groups>${tests.of-application}</groups>
+              <!-- ./verify runs this execution next to other tests, so it must not write their files. -->
+              <tempDir>surefire-application</tempDir>
+              <systemPropertyVariables>
+                <quarkus.smallrye-openapi.store-schema-directory>target/openapi-test</quarkus.smallrye-openapi.store-schema-directory>
+              </systemPropertyVariables>
             </configuration>
           </execution>
         </executions>
@@ -485,16 +460,15 @@
           </execution>
         </executions>
         <configuration>
+          <groups>${tests.included}</groups>
           <excludedGroups>${tests.excluded}</excludedGroups>
-          <!-- They wait more than they work. The longest ones, which begin with C, do not come last this way. -->
           <forkCount>2</forkCount>
-          <runOrder>reversealphabetical</runOrder>
+          <runOrder>alphabetical</runOrder>
           <forkedProcessTimeoutInSeconds>${tests.timeout-seconds}</forkedProcessTimeoutInSeconds>
           <systemPropertyVariables>
             <muster.jar>${project.build.directory}/quarkus-app/quarkus-run.jar</muster.jar>
             <muster.jvm>-Xmx256m ${tests.jvm}</muster.jvm>
             <muster.soak>${tests.soak}</muster.soak>
-            <test.fork>0${surefire.forkNumber}</test.fork>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
           </systemPropertyVariables>
         </configuration>
@@ -511,14 +485,6 @@
             <removeUnusedImports/>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -572,15 +538,86 @@
         </property>
       </activation>
       <properties>
+        <tests.excluded>soak</tests.excluded>
         <tests.of-application/>
         <tests.of-application.phase>none</tests.of-application.phase>
       </properties>
     </profile>
     <profile>
-      <!-- ./mvnw verify -Psoak : the cluster tests meet every fault, and go on for many minutes. -->
+      <!-- An integration test that is named runs regardless of its tier. -->
+      <id>named-integration</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.excluded>soak</tests.excluded>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Only the second tier of tests. -->
+      <id>extended</id>
+      <properties>
+        <tests.included>extended</tests.included>
+        <tests.excluded>soak</tests.excluded>
+        <tests.of-application.phase>none</tests.of-application.phase>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Error Prone and NullAway. Has its own output directory, so it can run while tests do. -->
+      <id>lint</id>
+      <build>
+        <directory>${project.basedir}/target/lint</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <proc combine.self="override"/>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+              <compilerArgs>
+                <!-- ReferenceEquality is off: that immutable values are the same reference is how change is detected here. -->
+                <!-- processing: annotations without a processor are Quarkus' daily bread; classfile: optional annotations of libraries. -->
+                <arg>-Xlint:all,-processing,-classfile</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:AnnotatedPackages=dev.muster -Xep:NullAway:ERROR -Xep:ReferenceEquality:OFF -XepOpt:NullAway:CheckOptionalEmptiness=true</arg>
+              </compilerArgs>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.self="override">
+                    <arg>-Xlint:all,-processing,-classfile</arg>
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-Xplugin:ErrorProne -Xep:ReferenceEquality:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:OFF -XepOpt:NullAway:AnnotatedPackages=dev.muster</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Both tiers at full size, and long runs of random faults. -->
       <id>soak</id>
       <properties>
-        <tests.excluded/>
+        <tests.excluded>upgrade</tests.excluded>
         <tests.soak>true</tests.soak>
         <tests.timeout-seconds>0</tests.timeout-seconds>
       </properties>

@@ -39,6 +39,9 @@
 
     <!-- The node that is started: the root project's package. -->
     <muster.jar>${project.basedir}/../../target/quarkus-app/quarkus-run.jar</muster.jar>
+    <!-- Test JVMs exit before the optimizing compiler pays off. -->
+    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m</tests.jvm>
+    <argLine>${tests.jvm}</argLine>
   </properties>
 
   <dependencies>
@@ -121,6 +124,7 @@
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
             <muster.jar>${muster.jar}</muster.jar>
+            <muster.jvm>-Xmx256m ${tests.jvm}</muster.jvm>
           </systemPropertyVariables>
         </configuration>
       </plugin>

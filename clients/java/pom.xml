@@ -40,6 +40,8 @@
 
     <!-- The node that the integration tests start: the root project's package. -->
     <muster.jar>${project.basedir}/../../target/quarkus-app/quarkus-run.jar</muster.jar>
+    <!-- Test JVMs exit before the optimizing compiler pays off. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
 
     <!-- Newer compilers warn of more: only the oldest one that builds this project may refuse. -->
     <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>

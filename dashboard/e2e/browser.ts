@@ -1,4 +1,3 @@
-import { mkdir } from "node:fs/promises";
 import { accessSync, constants } from "node:fs";
 import { delimiter, join, resolve } from "node:path";
 import axe from "axe-core";
@@ -12,8 +11,8 @@ export const NARROW = { width: 390, height: 844 };
 /** Debian's Chromium, or what `CHROMIUM` names. */
 function executable(): string {
   if (process.env.CHROMIUM) return process.env.CHROMIUM;
-  for (const folder of (process.env.PATH ?? "").split(delimiter)) {
-    for (const name of ["chromium", "chromium-browser", "google-chrome"]) {
+  for (const name of ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"]) {
+    for (const folder of (process.env.PATH ?? "").split(delimiter)) {
       const path = join(folder, name);
       try {
         accessSync(path, constants.X_OK);
@@ -60,29 +59,26 @@ export class Visitor {
   }
 
   /**
-   * Takes pictures of what is shown, wide and narrow, in light and dark, into build/screenshots;
-   * and has axe look at it. Of the dark ones only at the colours, which are the same when narrow.
+   * Runs axe on the wide and narrow layouts, and its contrast rule on the dark theme. With
+   * SCREENSHOTS=1, also saves each view in build/screenshots.
    */
   async inspect(name: string): Promise<void> {
-    await mkdir(PICTURES, { recursive: true });
-    for (const [size, viewport] of [
-      ["wide", WIDE],
-      ["narrow", NARROW],
+    for (const [size, colorScheme] of [
+      ["wide", "light"],
+      ["narrow", "light"],
+      ...(process.env.SCREENSHOTS ? ([["narrow", "dark"]] as const) : []),
+      ["wide", "dark"],
     ] as const) {
-      await this.page.setViewportSize(viewport);
-      for (const colorScheme of ["light", "dark"] as const) {
-        await this.page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
-        await this.settle();
+      await this.page.setViewportSize(size === "wide" ? WIDE : NARROW);
+      await this.page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
+      await this.settle();
+      if (process.env.SCREENSHOTS) {
         await this.page.screenshot({ path: join(PICTURES, `${name}-${size}-${colorScheme}.png`) });
-        const isLight = colorScheme === "light";
-        if (isLight || size === "wide") {
-          const found = await this.violations(isLight ? undefined : "color-contrast");
-          expect(found, `${name}, ${size}, ${colorScheme}`).toEqual([]);
-        }
       }
+      const found = await this.violations(colorScheme === "dark" ? "color-contrast" : undefined);
+      expect(found, `${name}, ${size}, ${colorScheme}`).toEqual([]);
     }
     await this.page.emulateMedia({ colorScheme: "light" });
-    await this.page.setViewportSize(WIDE);
   }
 
   /** Waits until all is there, and colours and sizes are what they will be. */
@@ -95,7 +91,7 @@ export class Visitor {
           .getAnimations()
           .filter((animation) => animation.effect?.getComputedTiming().endTime !== Infinity);
       do {
-        await Promise.allSettled(passing().map((animation) => animation.finished));
+        for (const animation of passing()) animation.finish();
         await frame();
         await frame();
       } while (passing().length > 0);
@@ -125,6 +121,13 @@ export class Visitor {
 export function launch(): Promise<Browser> {
   return chromium.launch({
     executablePath: executable(),
-    args: ["--disable-background-networking", "--disable-component-update", "--disable-quic"],
+    args: [
+      "--disable-background-networking",
+      "--disable-component-update",
+      "--disable-quic",
+      // Without a GPU, emulating one is slower than drawing directly.
+      "--disable-gpu",
+      "--disable-software-rasterizer",
+    ],
   });
 }

@@ -1,5 +1,4 @@
 import type { Browser } from "playwright-core";
-import { preview } from "vite";
 import { afterAll, afterEach, beforeAll } from "vitest";
 import { launch, Visitor } from "./browser";
 import { Muster } from "./muster";
@@ -63,6 +62,7 @@ export class Stage {
   }
 
   private async openPreview(api: string): Promise<void> {
+    const { preview } = await import("vite");
     const server = await preview({
       preview: {
         port: 0,

@@ -27,6 +27,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -149,6 +150,7 @@ class UsersTest {
 
   /** They go through the same narrow place, which is full after so many. */
   @Test
+  @Tag("extended")
   void whoDoesNotExistTakesAsLong() {
     long full = 0;
     for (int tries = 0; full == 0 && tries < 5; tries++) { // else this thread stood still

@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,13 +32,13 @@ import org.junit.jupiter.api.io.TempDir;
  * Whatever becomes of the leaders, a change request is published once, at its time, and nothing is
  * published that nobody has approved.
  */
+@Tag("extended")
 class ChangeRequestsIT {
   private static final String SHOP = "/api/v1/namespaces/shop";
   private static final String REQUESTS = SHOP + "/change-requests";
 
   /** When the leader is killed, from the time that requests are to be published at. */
-  private static final List<Long> KILLED_AFTER_MILLIS =
-      Soak.some(List.of(-600L, 0L, 150L, 300L, 600L), 2, Soak.SEED);
+  private static final List<Long> KILLED_AFTER_MILLIS = List.of(-600L, 0L, 150L, 300L, 600L);
 
   private static final int REQUESTS_A_ROUND = 8;
   private static final long APART_MILLIS = 100;
@@ -68,7 +69,7 @@ class ChangeRequestsIT {
       List<String> items = new ArrayList<>();
       for (int round = 0; round < KILLED_AFTER_MILLIS.size(); round++) {
         Instant killedAt;
-        int seconds = 5;
+        int seconds = 2;
         do { // again with more time, where the time had come before all had been said
           seconds *= 2;
           killedAt =

@@ -22,21 +22,21 @@ import org.junit.jupiter.api.io.TempDir;
  * missed a change or saw one twice or out of order, no reader went back, and the history of all
  * operations is linearizable.
  *
- * <p>{@code -Dmuster.seed=N} repeats the faults of an earlier run; with {@code -Psoak}, all strike,
- * and then at random for {@code -Dmuster.soak.minutes} (10).
+ * <p>Each fault is injected once, in an order set by {@code -Dmuster.seed}. With {@code -Psoak},
+ * random faults follow for {@code -Dmuster.soak.minutes} (10).
  */
+@Tag("extended")
 class ClusterIT {
-  private static final int FAULTS_EVERY_DAY = 3;
   private static final int VIOLATIONS_SHOWN = 20;
 
-  private final long seed = Long.getLong("muster.seed", System.nanoTime());
+  private final long seed = Soak.SEED;
   private final Path logs = Path.of("target", "cluster-logs", "ClusterIT-" + seed);
 
   @TempDir Path data;
 
   @Test
   void keepsItsPromisesThroughFaults() throws Exception {
-    List<Fault> faults = Soak.some(List.of(Fault.values()), FAULTS_EVERY_DAY, seed);
+    List<Fault> faults = Soak.shuffled(List.of(Fault.values()));
     run(
         nemesis -> {
           for (Fault fault : faults) {

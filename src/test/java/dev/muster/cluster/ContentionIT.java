@@ -22,9 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
  * there two holders of one token; what is written behind a fence lands while its token holds or not
  * at all; the queue is fair; and in the end nobody waits for a dead one.
  *
- * <p>{@code -Dmuster.seed=N} repeats the faults of an earlier run; with {@code -Psoak}, all strike,
- * and then at random for {@code -Dmuster.soak.minutes} (10).
+ * <p>Each fault is injected once, in an order set by {@code -Dmuster.seed}. With {@code -Psoak},
+ * random faults follow for {@code -Dmuster.soak.minutes} (10).
  */
+@Tag("extended")
 class ContentionIT {
   private static final int CONTENDERS = Soak.times(20, 50);
   private static final int GRANTS_BEFORE = Soak.times(10, 100);
@@ -38,14 +39,14 @@ class ContentionIT {
   private static final List<Fault> FAULTS =
       List.of(Fault.KILL_LEADER, Fault.KILL_FOLLOWER, Fault.PAUSE_LEADER, Fault.STOP_LEADER);
 
-  private final long seed = Long.getLong("muster.seed", System.nanoTime());
+  private final long seed = Soak.SEED;
   private final Path logs = Path.of("target", "cluster-logs", "ContentionIT-" + seed);
 
   @TempDir Path data;
 
   @Test
   void keepsItsPromisesThroughFaults() throws Exception {
-    List<Fault> faults = Soak.some(FAULTS, 1, seed);
+    List<Fault> faults = Soak.shuffled(FAULTS);
     run(
         nemesis -> {
           for (Fault fault : faults) {
@@ -72,7 +73,6 @@ class ContentionIT {
 
   /** The judge must not be one that finds nothing. */
   @Test
-  @Tag("soak")
   void aServerThatIgnoresFencesIsFoundOut() throws Exception {
     Path control = ControlBuild.with("dev.muster.coordination.sync.FencedLedger", data);
     try (MusterCluster cluster = new MusterCluster(1, data, logs)) {

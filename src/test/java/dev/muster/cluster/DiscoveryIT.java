@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * lives is listed and passes without a break, whatever happens to the leader; who is silent is gone
  * in time.
  */
+@Tag("extended")
 class DiscoveryIT {
   private static final Fleet.Size TOGETHER = new Fleet.Size(2, 20, 500, 0, 10, 0);
 

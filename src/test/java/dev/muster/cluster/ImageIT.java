@@ -17,13 +17,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Does outside of a container what {@code Dockerfile.jvm} does in its last stage, with what {@code
- * ./verify} has packaged for it. Needs a JDK as new as the image's, or is skipped.
+ * .ci/extended images} has packaged for it. Needs a JDK as new as the image's, or is skipped.
  */
+@Tag("extended")
 class ImageIT {
   private static final Path LOGS = Path.of("target", "cluster-logs", "ImageIT");
   private static final Path PACKAGE = Path.of("target", "image");
@@ -36,7 +38,7 @@ class ImageIT {
   void theServerStartsWithWhatItsJvmHasLearned() throws Exception {
     String java = System.getenv("JAVA25_HOME");
     assumeTrue(java != null, "needs a JDK of 25 or newer, which JAVA25_HOME names");
-    assumeTrue(Files.exists(PACKAGE), "needs what ./verify packages into " + PACKAGE);
+    assumeTrue(Files.exists(PACKAGE), "needs what .ci/extended images packages into " + PACKAGE);
     String path = Path.of(java, "bin") + ":" + System.getenv("PATH");
     Dockerfile.Stage image = Dockerfile.of("Dockerfile.jvm").image();
     for (Instruction step : image.instructions()) {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The master key is changed as the documentation says, from one of the nodes to one that a command
  * has, and those who read and write secrets notice nothing but that leaders fail.
  */
+@Tag("extended")
 class MasterKeyIT {
   private static final String SECRET = "/api/v1/namespaces/shop/configs/db.yaml";
   private static final Duration REWRAPPED_WITHIN = Duration.ofSeconds(60);

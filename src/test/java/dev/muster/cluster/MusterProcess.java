@@ -136,6 +136,11 @@ public final class MusterProcess implements AutoCloseable {
     return command;
   }
 
+  /** Waits until the node exits or logs its first line, which it does before opening its data. */
+  void awaitFirstOutput() {
+    Await.until(READY_WITHIN, () -> name + " logs a line", () -> !isAlive() || Files.size(log) > 0);
+  }
+
   /** Waits until the node says that it is ready; fails at once if it ends instead. */
   public MusterProcess awaitReady() {
     Await.until(
@@ -150,7 +155,7 @@ public final class MusterProcess implements AutoCloseable {
                     + "; its log ends with\n"
                     + tail());
           }
-          return isReady();
+          return Files.size(log) > 0 && isReady();
         });
     return this;
   }

@@ -85,12 +85,18 @@ final class Nemesis {
   private void killAndRestart(MusterProcess node) {
     node.kill();
     workload.awaitProgress(SOME_WRITES, WRITES_WITHIN);
-    node.start();
+    start(node);
+  }
+
+  /** The load is reduced while the JVM loads classes, and is back when the node rejoins. */
+  private void start(MusterProcess node) {
+    workload.throttleDuring(node.start()::awaitFirstOutput);
   }
 
   private void killAll() {
     cluster.nodes().forEach(MusterProcess::kill);
     cluster.nodes().forEach(MusterProcess::start);
+    workload.throttleDuring(cluster.nodes().get(0)::awaitFirstOutput);
   }
 
   private void pause(MusterProcess node) {
@@ -125,13 +131,13 @@ final class Nemesis {
     node.kill();
     node.emptyData();
     workload.awaitProgress(SOME_WRITES, WRITES_WITHIN);
-    node.start();
+    start(node);
   }
 
   private void tearAppend(MusterProcess node) throws IOException {
     node.kill();
     LogDamage.of(node.data()).tearAppend();
-    node.start();
+    start(node);
   }
 
   /**
@@ -152,7 +158,7 @@ final class Nemesis {
 
   /** A node may start on a damaged log only if it is right; else it says so, and is emptied. */
   private void startOrRefuse(MusterProcess node) {
-    node.start();
+    start(node);
     Await.until(
         MusterProcess.READY_WITHIN,
         () -> node.name() + " is ready or has refused",
@@ -167,6 +173,6 @@ final class Nemesis {
           node.name() + " ended with " + exit + " on a damaged log:\n" + node.output());
     }
     node.emptyData();
-    node.start();
+    start(node);
   }
 }

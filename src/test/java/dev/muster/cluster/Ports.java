@@ -1,9 +1,14 @@
 package dev.muster.cluster;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.Random;
 import java.util.Set;
@@ -17,24 +22,40 @@ public final class Ports {
   private static final int FIRST = 15_000;
   private static final int LAST = 32_000;
 
-  /** Every other port is for the tests of one JVM, as the build numbers them. */
-  private static final int JVM = Integer.getInteger("test.fork", 0) % 2;
-
   private static final int TRIES_MAX = 1_000;
   private static final Random RANDOM = new Random();
   private static final Set<Integer> GIVEN = new HashSet<>();
+
+  private static FileChannel reservations;
 
   private Ports() {}
 
   public static synchronized int free() {
     for (int i = 0; i < TRIES_MAX; i++) {
-      int port = FIRST + 2 * RANDOM.nextInt((LAST - FIRST) / 2) + JVM;
-      if (!GIVEN.contains(port) && isFree(port)) {
-        GIVEN.add(port);
+      int port = FIRST + RANDOM.nextInt(LAST - FIRST);
+      if (GIVEN.add(port) && reserve(port) && isFree(port)) {
         return port;
       }
     }
     throw new IllegalStateException("no free port from " + FIRST + " to " + LAST);
+  }
+
+  /** Locks the port's byte in a file that all test JVMs share, until this JVM exits. */
+  private static boolean reserve(int port) {
+    try {
+      if (reservations == null) {
+        Path file =
+            Path.of(
+                System.getProperty("java.io.tmpdir"),
+                "muster-test-ports-" + System.getProperty("user.name"));
+        reservations = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+      }
+      return reservations.tryLock(port, 1, false) != null;
+    } catch (OverlappingFileLockException heldByAnotherClassLoader) {
+      return false;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static boolean isFree(int port) {

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A content that does harm is back at once though the leader is killed, and the delivery ledger has
  * what the clients themselves have logged.
  */
+@Tag("extended")
 class RolloutIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String SHOP = "/api/v1/namespaces/shop";

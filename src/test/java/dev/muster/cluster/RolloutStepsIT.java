@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Whatever becomes of the leaders, a rollout takes each of its steps once, for the same clients,
  * and is halted once and for good.
  */
+@Tag("extended")
 class RolloutStepsIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String SHOP = "/api/v1/namespaces/shop";
@@ -39,12 +41,10 @@ class RolloutStepsIT {
   private static final long APART_MILLIS = 100;
 
   /** When the leader is killed, from the time that the first of the rollouts is to go on at. */
-  private static final List<Long> KILLED_AFTER_MILLIS =
-      Soak.some(List.of(-300L, 300L, 500L, 800L), 2, Soak.SEED);
+  private static final List<Long> KILLED_AFTER_MILLIS = List.of(-300L, 300L, 500L, 800L);
 
   /** The same from the time that the first client says that it has failed. */
-  private static final List<Long> KILLED_AFTER_FAILURE_MILLIS =
-      Soak.some(List.of(200L, 500L, 800L), 1, Soak.SEED);
+  private static final List<Long> KILLED_AFTER_FAILURE_MILLIS = List.of(200L, 500L, 800L);
 
   @TempDir static Path data;
   private static MusterCluster cluster;
@@ -69,7 +69,7 @@ class RolloutStepsIT {
 
   @Test
   void eachStepIsTakenOnceWhateverBecomesOfTheLeader() throws Exception {
-    int seconds = 8;
+    int seconds = 6;
     while (!isEachStepTaken(items("steps-" + seconds), seconds)) {
       seconds *= 2;
     }

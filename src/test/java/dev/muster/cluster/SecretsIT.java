@@ -29,6 +29,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and then looked for, in clear and in the codings that could hide it, in all that a node tells and
  * wherever the nodes have left anything.
  */
+@Tag("extended")
 class SecretsIT {
   private static final String PASSWORD = "s3cr/t+horse battery-staple";
 

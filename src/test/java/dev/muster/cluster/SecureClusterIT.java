@@ -27,6 +27,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members that know each other by certificates, and others who would like to be members. */
+@Tag("extended")
 class SecureClusterIT {
   private static final Duration PROGRESS_WITHIN = Duration.ofSeconds(60);
   private static final Duration RENEWED_WITHIN = Duration.ofSeconds(90);
@@ -68,7 +69,6 @@ class SecureClusterIT {
   }
 
   @Test
-  @Tag("soak")
   void theCaIsReplacedUnderWorkAndAMemberThatWasKilledComesBackWithTheNewOne() throws Exception {
     secure();
     cluster.start();
@@ -151,7 +151,7 @@ class SecureClusterIT {
                 null,
                 another.issue(directory.resolve("another"), Wish.MEMBER, another, ca),
                 ca.issue(directory.resolve("program"), program, ca));
-        for (MemberFiles files : Soak.some(shown, 1, Soak.SEED)) {
+        for (MemberFiles files : shown) {
           assertEquals(Stranger.ALONE, stranger(host, hosts, files));
         }
         writes.awaitSome();
@@ -165,7 +165,6 @@ class SecureClusterIT {
 
   /** So the test above would see one that does. */
   @Test
-  @Tag("soak")
   void withoutTlsAStrangerOfAnotherHostGetsIn() throws Exception {
     PodNetwork.assumePossible();
     try (PodNetwork host = new PodNetwork(directory)) {

@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -95,6 +96,7 @@ class SingleNodeIT {
 
   /** 6,000 items and a release of each are more than a revision may delete. */
   @Test
+  @Tag("extended")
   void theNameOfADeletedNamespaceIsFreeOnceItsHistoriesAreGone() throws Exception {
     String keys =
         IntStream.range(0, 6_000)
@@ -175,6 +177,7 @@ class SingleNodeIT {
   }
 
   @Test
+  @Tag("extended")
   void aNodeThatCannotStartSaysWhyInOneLine() {
     assertRefused("is in use", second -> {});
     assertRefused(
@@ -197,6 +200,7 @@ class SingleNodeIT {
   }
 
   @Test
+  @Tag("extended")
   void theNameOfTheMachineNeedNotExist() throws IOException {
     node.kill();
     Path hosts = Files.createFile(data.resolve("hosts"));

@@ -5,10 +5,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/** How much tests do that last for minutes: all with {@code -Psoak}, and some of it every day. */
+/** The seed and size of fault tests. {@code -Psoak} selects the full size. */
 final class Soak {
-  /** {@code -Dmuster.seed=N} repeats the choices of an earlier run. */
-  static final long SEED = Long.getLong("muster.seed", System.nanoTime());
+  /** {@code -Dmuster.seed=N} selects other random choices. */
+  static final long SEED = Long.getLong("muster.seed", 1);
 
   private static final boolean IS_ON = Boolean.getBoolean("muster.soak");
 
@@ -19,12 +19,10 @@ final class Soak {
     return IS_ON ? soak : everyDay;
   }
 
-  /** All in another order, or so many of them; the same for the same seed. */
-  static <T> List<T> some(List<T> all, int everyDay, long seed) {
-    List<T> shuffled = new ArrayList<>(all);
-    Collections.shuffle(shuffled, new Random(seed));
-    List<T> some = shuffled.subList(0, times(everyDay, all.size()));
-    System.out.printf("-Dmuster.seed=%d: %s%n", seed, some);
-    return some;
+  /** Returns the faults in an order that depends only on the seed. */
+  static <T> List<T> shuffled(List<T> faults) {
+    List<T> shuffled = new ArrayList<>(faults);
+    Collections.shuffle(shuffled, new Random(SEED));
+    return shuffled;
   }
 }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What becomes of a cluster whose members are pods, each with a network of its own. */
+@Tag("extended")
 class StatefulSetIT {
   private static final int SOME_WRITES = 50;
   private static final Duration WRITES_WITHIN = Duration.ofSeconds(60);
@@ -51,30 +52,29 @@ class StatefulSetIT {
     }
   }
 
+  /** The three scenarios share one cluster and one history. */
   @Test
-  @Tag("soak")
-  void allArePlacedElsewhereOneAfterTheOtherAndNothingIsLost() throws Exception {
-    pods.all().forEach(pods::start);
-    pods.awaitReady();
-    Workload workload = new Workload(pods.uris(), 1);
+  void survivesStaleDnsPartitionsAndRescheduling() throws Exception {
+    startWithStaleDns();
+    Workload workload = new Workload(pods.uris(), Soak.SEED);
     workload.start();
+    partitionLeader(workload);
+    rescheduleEachPod(workload);
+    workload.awaitProgress(SOME_WRITES, WRITES_WITHIN);
+    demandThatNothingIsLost(workload);
+  }
+
+  private void rescheduleEachPod(Workload workload) throws Exception {
     for (MusterProcess pod : pods.all()) {
       workload.nextPhase();
       workload.awaitProgress(SOME_WRITES, WRITES_WITHIN);
       pods.replace(pod);
       pod.awaitReady();
     }
-    workload.awaitProgress(SOME_WRITES, WRITES_WITHIN);
-    demandThatNothingIsLost(workload);
   }
 
-  @Test
-  void whoIsCutOffAcknowledgesNothingAndCatchesUp() throws Exception {
-    pods.all().forEach(pods::start);
-    pods.awaitReady();
+  private void partitionLeader(Workload workload) throws Exception {
     MusterCluster cluster = new MusterCluster(pods.all());
-    Workload workload = new Workload(pods.uris(), 2);
-    workload.start();
     for (Cut cut : Cut.values()) {
       workload.nextPhase();
       workload.awaitProgress(SOME_WRITES, WRITES_WITHIN);
@@ -86,13 +86,9 @@ class StatefulSetIT {
       pods.heal(leader);
       leader.awaitReady();
     }
-    workload.awaitProgress(SOME_WRITES, WRITES_WITHIN);
-    demandThatNothingIsLost(workload);
   }
 
-  @Test
-  @Tag("soak")
-  void podsThatWereToldOldAddressesMeetOnceTheNamesAreRight() {
+  private void startWithStaleDns() {
     pods.tellOldAddresses();
     pods.all().forEach(pods::start);
     for (MusterProcess pod : pods.all()) {

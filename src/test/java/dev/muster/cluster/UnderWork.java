@@ -7,6 +7,11 @@ interface UnderWork {
   /** Another fault begins. */
   void nextPhase();
 
+  /** Runs an action, during which the clients may slow down to leave it CPU time. */
+  default void throttleDuring(Runnable action) {
+    action.run();
+  }
+
   /** Waits until so much more has been acknowledged. */
   void awaitProgress(int more, Duration within);
 

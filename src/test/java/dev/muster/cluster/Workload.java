@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -34,6 +33,7 @@ final class Workload implements UnderWork {
   private static final int READERS = 3;
   private static final int KEYS_OF_A_PHASE = 3;
   private static final int PAUSE_MILLIS_MAX = 20;
+  private static final int THROTTLED_PAUSE_MILLIS_MAX = 500;
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(8);
   private static final Duration ENDED_WITHIN = Duration.ofSeconds(60);
 
@@ -53,6 +53,7 @@ final class Workload implements UnderWork {
   private final AtomicInteger phase = new AtomicInteger();
   private volatile boolean working = true;
   private volatile boolean over;
+  private volatile boolean throttled;
 
   Workload(List<URI> nodes, long seed) {
     this.nodes = nodes;
@@ -99,6 +100,16 @@ final class Workload implements UnderWork {
   @Override
   public void nextPhase() {
     phase.incrementAndGet();
+  }
+
+  @Override
+  public void throttleDuring(Runnable action) {
+    throttled = true;
+    try {
+      action.run();
+    } finally {
+      throttled = false;
+    }
   }
 
   /** How many writes were acknowledged so far. */
@@ -234,7 +245,8 @@ final class Workload implements UnderWork {
               while (working) {
                 step.once(own);
                 LockSupport.parkNanos(
-                    Duration.ofMillis(ThreadLocalRandom.current().nextInt(PAUSE_MILLIS_MAX))
+                    Duration.ofMillis(
+                            own.nextInt(throttled ? THROTTLED_PAUSE_MILLIS_MAX : PAUSE_MILLIS_MAX))
                         .toNanos());
               }
             }));

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import dev.muster.cluster.FakeNodes.Lie;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The cluster test could fail: its clients and judges notice every lie of a fake cluster. */
+@Tag("extended")
 class WorkloadTest {
   private static final int WRITES = 240;
 

@@ -26,12 +26,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sessions and the lives of nodes on three nodes with real logs and sockets, in one process. */
 @Timeout(300)
+@Tag("extended")
 class DutiesClusterTest {
   @TempDir java.nio.file.Path directory;
   private final Map<String, Member> members = new ConcurrentHashMap<>();

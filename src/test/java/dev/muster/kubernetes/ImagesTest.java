@@ -70,8 +70,8 @@ class ImagesTest {
   /** With just these options, so that no name in them is wrong. */
   @ParameterizedTest
   @ValueSource(strings = {"Dockerfile.jvm", "Dockerfile.native"})
-  void itsBuildIsTriedByVerify(String file) throws IOException {
-    List<String> tried = Files.readAllLines(Path.of("verify"));
+  void itsBuildIsTriedInCi(String file) throws IOException {
+    List<String> tried = Files.readAllLines(Path.of(".ci", "extended"));
     List<String> builds =
         Dockerfile.of(file).stage("build").all("RUN").stream()
             .filter(command -> command.startsWith("./mvnw "))
@@ -80,7 +80,7 @@ class ImagesTest {
     List<String> words = List.of(builds.get(0).split(" "));
     assertTrue(
         tried.stream().anyMatch(line -> List.of(line.split(" ")).containsAll(words)),
-        () -> "not in ./verify: " + words);
+        () -> "not in .ci/extended: " + words);
   }
 
   @ParameterizedTest

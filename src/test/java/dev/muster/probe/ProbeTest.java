@@ -360,7 +360,8 @@ class ProbeTest {
       assertFound(
           Health.PASSING, "200", tls(server, new TlsTerms(true, null, byAddress.certificate())));
     }
-    try (TestServer server = TestServer.tcp(fine)) {
+    try (TestServer server =
+        TestServer.tcp(socket -> TestServer.write(socket, answer("200 OK", "")))) {
       assertFound(Health.CRITICAL, "", tls(server, new TlsTerms(false, null, null)));
     }
   }

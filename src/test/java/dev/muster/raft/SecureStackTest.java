@@ -16,10 +16,12 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members that speak TLS, among others who do not or have no right to. */
+@Tag("extended")
 class SecureStackTest {
   private static final TestAuthority CA = new TestAuthority("members");
 

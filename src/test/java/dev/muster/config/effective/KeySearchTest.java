@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.config.effective.KeySearch.Affected;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class KeySearchTest {
@@ -70,6 +71,7 @@ class KeySearchTest {
   }
 
   @Test
+  @Tag("extended")
   void whatOneSearchLooksAtIsBounded() {
     // 101,110 properties of 226 bytes
     StringBuilder laughs = new StringBuilder("a0: &a0 [x,x,x,x,x,x,x,x,x,x]\n");

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -141,6 +142,7 @@ class KeyCommandTest {
 
   @ParameterizedTest
   @CsvSource({"exec sleep 600, 2", "sleep 2; exit 2, 60"})
+  @Tag("extended")
   void whileItHangsOneAtATimeTriesIt(String how, int limitSeconds) throws Exception {
     String shell = "echo $1 >> \"$0.runs\"; [ -e \"$0.healed\" ] && exec cat; " + how;
     List<String> parts = List.of(Keys.program(folder, shell).split(" "));

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * random, with a leader that looks after the dead now and then. After every step it must be as
  * promised.
  */
+@Tag("extended")
 class ClaimsRandomTest {
   private static final int STEPS = 250;
   private static final List<SyncKey> KEYS =

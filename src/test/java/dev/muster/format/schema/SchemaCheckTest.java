@@ -14,6 +14,7 @@ import dev.muster.format.schema.SchemaCheck.Violation;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -234,6 +235,7 @@ class SchemaCheckTest {
         "{\"properties\":{\"a\":{\"allOf\":[{\"$ref\":\"#\"},{\"$ref\":\"#\"}]}}}",
         "{\"$defs\":{\"a\":{\"allOf\":[{\"$ref\":\"#\"},{\"$ref\":\"#\"}]}},\"properties\":{\"a\":{\"$ref\":\"#/$defs/a\"}}}"
       })
+  @Tag("extended")
   void schemasWithoutEndAreStopped(String schema) {
     SchemaCheck check = SchemaCheck.compile(schema.getBytes(UTF_8));
     String deep = "{\"a\":".repeat(60) + "1" + "}".repeat(60);

@@ -11,7 +11,6 @@ final class Ensemble implements AutoCloseable {
   Ensemble(int nodes, Path data) {
     cluster =
         new MusterCluster(nodes, data.resolve("muster"), Path.of("target", "muster-" + nodes))
-            .jvm("-Xmx256m", "-XX:TieredStopAtLevel=1")
             .start();
   }
 

@@ -16,6 +16,7 @@ final class JavaProgram implements AutoCloseable {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-XX:TieredStopAtLevel=1"); // it starts sooner, and is not there for long
+    command.addAll(List.of("-XX:+UseSerialGC", "-XX:MetaspaceSize=256m"));
     command.addAll(options);
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
     command.addAll(List.of(arguments));

@@ -1,0 +1,71 @@
+# Runs named stages and reports their durations. Sourced by ./verify and .ci/extended from the repository root.
+# The stage "a-b" is the function stage_a_b. A failed stage fails the script, but the other stages still run.
+
+# These JVMs exit before the optimizing compiler pays off.
+export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms1g -XX:MetaspaceSize=256m ${MAVEN_OPTS:-}"
+
+logs=target/stages
+mkdir -p $logs
+summary=$(mktemp)
+trap 'rm -f "$summary"' EXIT
+trap 'trap - INT; kill_descendants $$; exit 130' INT TERM
+
+# Background jobs of a script ignore Ctrl-C.
+kill_descendants() {
+  local child
+  for child in $(pgrep -P "$1"); do
+    kill_descendants "$child"
+    kill "$child" 2>/dev/null || true
+  done
+}
+
+# Ends a stage that cannot run on this machine.
+skip() {
+  echo "SKIPPED: $1" >&2
+  exit 77
+}
+
+# Runs stages in order. Do not call it in a condition, where bash ignores "set -e".
+run() {
+  local name started result
+  for name; do
+    if ! declare -F "stage_${name//-/_}" >/dev/null; then
+      echo "Unknown stage '$name'. Stages: $(compgen -A function stage_ | cut -c7- | tr _ - | xargs)" >&2
+      exit 2
+    fi
+    echo "==> $name (log: $logs/$name.log)"
+    started=$SECONDS
+    set +e
+    (set -e; "stage_${name//-/_}") >"$logs/$name.log" 2>&1
+    case $? in
+      0) result=passed; grep -aE 'Tests run: .*Skipped: [0-9]+$|Tests .* passed' "$logs/$name.log" ;;
+      77) result=SKIPPED; tail -n 1 "$logs/$name.log" ;;
+      *) result=FAILED; tail -n 150 "$logs/$name.log" ;;
+    esac
+    set -e
+    printf '%-20s %-8s %s\n' "$name" $result "$(duration $((SECONDS - started)))" | tee -a "$summary"
+  done
+}
+
+# Runs stages in the background, on the CPU time that tests leave idle.
+run_when_idle() {
+  (
+    sh -c 'renice -n 19 -p $PPID' >/dev/null
+    run "$@"
+  ) &
+}
+
+duration() {
+  printf '%3d:%02d' $(($1 / 60)) $(($1 % 60))
+}
+
+passing() {
+  ! grep -q FAILED "$summary"
+}
+
+finish() {
+  wait
+  printf '\n%s\n%-29s %s\n' "$(cat "$summary")" total "$(duration $SECONDS)"
+  passing || exit 1
+  exit 0
+}
