@@ -15,7 +15,7 @@ final class Consumer {
 
   private Consumer() {}
 
-  public static void main(String[] arguments) throws IOException {
+  public static void main(String[] arguments) throws IOException, InterruptedException {
     Path file = Path.of(arguments[0]);
     String mode = arguments[2];
     ReferenceConfig<Greeter> reference = new ReferenceConfig<>();
@@ -32,7 +32,7 @@ final class Consumer {
     Greeter greeter = reference.get();
     while (true) {
       Files.writeString(file, greeting(greeter));
-      Await.pause();
+      Thread.sleep(200);
     }
   }
 

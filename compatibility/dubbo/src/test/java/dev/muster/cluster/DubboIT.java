@@ -1,13 +1,16 @@
 package dev.muster.cluster;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,11 +19,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DubboIT {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final List<String> OPTIONS =
-      List.of("-Xmx256m", "-Dcurator-default-session-timeout=10000");
+      List.of(
+          "-Xmx256m",
+          "-Dcurator-default-session-timeout=10000",
+          "-DDUBBO_IP_TO_BIND=provider.test",
+          "-DDUBBO_IP_TO_REGISTRY=provider.test");
 
   @TempDir Path data;
 
   private final Map<String, JavaProgram> programs = new HashMap<>();
+
+  /** Dubbo replaces a literal loopback address with the machine's own, but accepts a host name. */
+  @BeforeEach
+  void nameLoopback() throws IOException {
+    Files.writeString(
+        data.resolve("hosts"),
+        "127.0.0.1 provider.test localhost " + InetAddress.getLocalHost().getHostName() + "\n");
+  }
 
   @AfterEach
   void stop() {
@@ -52,7 +67,9 @@ class DubboIT {
   }
 
   private void start(String name, Class<?> main, String... arguments) throws IOException {
-    programs.put(name, new JavaProgram(name, OPTIONS, main, arguments));
+    List<String> options = new ArrayList<>(OPTIONS);
+    options.add("-Djdk.net.hosts.file=" + data.resolve("hosts"));
+    programs.put(name, new JavaProgram(name, options, main, arguments));
   }
 
   private void awaitAnswer(String expected) {

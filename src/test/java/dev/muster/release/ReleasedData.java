@@ -1,0 +1,193 @@
+package dev.muster.release;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.muster.cluster.MusterClient;
+import dev.muster.cluster.MusterClient.Answer;
+import dev.muster.cluster.MusterProcess;
+import dev.muster.config.secret.Keys;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.Stat;
+
+/**
+ * Records the fixtures of {@link ReleasedDataIT} with the server in {@code -Dmuster.jar}. Each is a
+ * zip of a data directory, a token, and the responses that the server gave from that directory.
+ */
+final class ReleasedData {
+  static final Path FIXTURES = Path.of("src", "test", "resources", "release");
+  static final ObjectMapper JSON = new ObjectMapper();
+  private static final MusterClient CLIENT = new MusterClient(Duration.ofSeconds(30));
+  private static final String ZNODE = "/protected";
+
+  private ReleasedData() {}
+
+  public static void main(String[] arguments) throws Exception {
+    try (MusterProcess node = node(Files.createTempDirectory("released-data"))) {
+      // Only this start may run the health check, whose target is the node itself.
+      node.set("muster.checks.allow", "127.0.0.1").start().awaitReady();
+      String token = write(node);
+      node.stop();
+      node.set("muster.checks.allow", "");
+      save(node, token, "log.zip");
+
+      node.set("muster.data.snapshot-log-bytes", "1").start().awaitReady();
+      CLIENT.put(node.uri(), "/api/v1/tree/snapshot-trigger", "").expect(201);
+      read(node, token);
+      node.stop();
+      save(node, token, "snapshot.zip");
+    }
+  }
+
+  static MusterProcess node(Path data) {
+    return new MusterProcess("n1", data, Path.of("target", "cluster-logs", "ReleasedDataIT"))
+        .set("muster.secrets.keys", Keys.text("test"))
+        .set("muster.audit.keep-for", "3650d");
+  }
+
+  /** Sends the writes and returns the token that they create. */
+  private static String write(MusterProcess node) throws Exception {
+    JsonNode session = JSON.createObjectNode();
+    String token = "";
+    long revision = 0;
+    for (String line : requests("PUT|POST|DELETE")) {
+      String[] request =
+          line.replace("$session", session.path("id").asText())
+              .replace("$revision", Long.toString(revision))
+              .replace("$port", Integer.toString(node.httpPort()))
+              .split(" ", 3);
+      String body = request.length > 2 ? request[2] : "";
+      List<String> headers = new ArrayList<>(List.of("Muster-Client", "fixture"));
+      if (body.startsWith("{")) {
+        headers.addAll(List.of("Content-Type", "application/json"));
+      }
+      if (line.contains("$session")) {
+        headers.addAll(List.of("Muster-Session-Secret", session.path("secret").asText()));
+      }
+      Answer response =
+          CLIENT
+              .send(
+                  node.uri(),
+                  request[0],
+                  "/api/v1" + request[1],
+                  body,
+                  headers.toArray(String[]::new))
+              .expect(200, 201, 202, 204);
+      revision = response.revision();
+      if (request[1].equals("/sessions")) {
+        session = response.json();
+      } else if (request[1].equals("/access/tokens")) {
+        token = response.json().required("token").asText();
+      }
+    }
+    ZooKeeper zooKeeper = connect(node);
+    try {
+      zooKeeper.create(
+          ZNODE, new byte[] {0, -1}, ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+    } finally {
+      zooKeeper.close();
+    }
+    return token;
+  }
+
+  /** Returns every value in the responses to the reads, keyed by request and JSON pointer. */
+  static Map<String, String> read(MusterProcess node, String token) throws Exception {
+    Map<String, String> values = new TreeMap<>();
+    for (String line : requests("GET")) {
+      String path = line.split(" ", 2)[1];
+      Answer response =
+          CLIENT
+              .get(
+                  node.uri(),
+                  "/api/v1" + path,
+                  "Authorization",
+                  "Bearer " + token,
+                  "Muster-Client",
+                  "fixture")
+              .expect(200);
+      flatten(
+          path + " ",
+          response.text().startsWith("{") ? response.json() : new TextNode(response.text()),
+          values);
+      if (path.contains("/configs/")) {
+        values.put(path + " ETag", String.valueOf(response.etag()));
+      }
+    }
+    ZooKeeper zooKeeper = connect(node);
+    try {
+      Stat stat = new Stat();
+      values.put("znode data", Arrays.toString(zooKeeper.getData(ZNODE, false, stat)));
+      values.put("znode ACL", zooKeeper.getACL(ZNODE, stat).toString());
+      values.put("znode stat", stat.toString());
+    } finally {
+      zooKeeper.close();
+    }
+    return values;
+  }
+
+  private static ZooKeeper connect(MusterProcess node) throws IOException {
+    ZooKeeper zooKeeper = new ZooKeeper("127.0.0.1:" + node.zooKeeperPort(), 30_000, event -> {});
+    zooKeeper.addAuthInfo("digest", "fixture:fixture".getBytes(StandardCharsets.UTF_8));
+    return zooKeeper;
+  }
+
+  private static void flatten(String pointer, JsonNode json, Map<String, String> values) {
+    if (json.isObject()) {
+      json.properties()
+          .forEach(field -> flatten(pointer + "/" + field.getKey(), field.getValue(), values));
+    } else if (json.isArray()) {
+      values.put(pointer + " length", Integer.toString(json.size()));
+      for (int i = 0; i < json.size(); i++) {
+        flatten(pointer + "/" + i, json.get(i), values);
+      }
+    } else {
+      values.put(pointer, json.toString());
+    }
+  }
+
+  private static List<String> requests(String methods) throws IOException {
+    return Files.readAllLines(FIXTURES.resolve("requests.txt")).stream()
+        .filter(line -> line.matches("(" + methods + ") .*"))
+        .map(line -> line.replace("~", "/namespaces/shop"))
+        .toList();
+  }
+
+  /** Saves the stopped node's data, and the values that stay the same across two restarts. */
+  private static void save(MusterProcess node, String token, String name) throws Exception {
+    Files.deleteIfExists(FIXTURES.resolve(name));
+    try (FileSystem zip =
+        FileSystems.newFileSystem(FIXTURES.resolve(name), Map.of("create", "true"))) {
+      copy(node.data(), zip.getPath("data"));
+      Map<String, String> values = read(node.start().awaitReady(), token);
+      node.stop();
+      values.entrySet().retainAll(read(node.start().awaitReady(), token).entrySet());
+      node.stop();
+      values.keySet().removeIf(key -> key.endsWith("/millisLeft"));
+      Files.writeString(zip.getPath("token"), token);
+      Files.writeString(zip.getPath("responses.json"), JSON.valueToTree(values).toPrettyString());
+    }
+  }
+
+  static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(from.relativize(file).toString()));
+      }
+    }
+  }
+}

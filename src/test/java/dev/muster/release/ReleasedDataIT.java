@@ -1,0 +1,63 @@
+package dev.muster.release;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.cluster.MusterClient;
+import dev.muster.cluster.MusterProcess;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Opens data directories that the last release wrote. See {@link ReleasedData}. */
+class ReleasedDataIT {
+  private final MusterClient client = new MusterClient(Duration.ofSeconds(30));
+
+  @ParameterizedTest
+  @CsvSource({"log.zip, true", "snapshot.zip, false"})
+  void servesWhatTheReleaseServed(String fixture, boolean replaysWholeLog, @TempDir Path directory)
+      throws Exception {
+    try (FileSystem zip = FileSystems.newFileSystem(ReleasedData.FIXTURES.resolve(fixture));
+        MusterProcess node = ReleasedData.node(directory.resolve("data"))) {
+      ReleasedData.copy(zip.getPath("data"), node.data());
+      node.start().awaitReady();
+      assertEquals(replaysWholeLog, node.output().contains("snapshot at 0"), node::output);
+
+      JsonNode expected =
+          ReleasedData.JSON.readTree(Files.readString(zip.getPath("responses.json")));
+      Map<String, String> actual = ReleasedData.read(node, Files.readString(zip.getPath("token")));
+      assertFalse(expected.isEmpty());
+      assertAll(
+          expected.properties().stream()
+              .map(
+                  value ->
+                      () ->
+                          assertEquals(
+                              value.getValue().asText(),
+                              actual.get(value.getKey()),
+                              value.getKey())));
+
+      client
+          .send(
+              node.uri(),
+              "POST",
+              "/api/v1/access/session",
+              "{\"name\":\"operator\",\"password\":\"only for this fixture\"}",
+              "Content-Type",
+              "application/json")
+          .expect(200, 201);
+      String item = "/api/v1/namespaces/shop/configs/web/application.yaml";
+      assertEquals("schema-violation", client.put(node.uri(), item, "pool: many").code());
+      assertEquals(
+          4, client.put(node.uri(), item, "pool: 32").expect(200).json().path("release").asInt());
+    }
+  }
+}

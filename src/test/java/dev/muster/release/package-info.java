@@ -1,0 +1,2 @@
+/** Checks compatibility with the last release. */
+package dev.muster.release;
