@@ -5,7 +5,6 @@ import dev.muster.access.TreeAddresses;
 import dev.muster.access.Verb;
 import dev.muster.protocol.http.Query;
 import dev.muster.protocol.http.RequestPath;
-import dev.muster.protocol.rest.config.ConfigsResource;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
@@ -230,7 +229,7 @@ public final class AccessRules {
     if (segments.size() > NAME) {
       below.addAll(segments.subList(NAME, segments.size()));
     } else {
-      String prefix = Query.peek(query, ConfigsResource.PREFIX, "");
+      String prefix = Query.peek(query, "prefix", "");
       int end = prefix.lastIndexOf('/');
       if (end > 0) {
         below.addAll(List.of(prefix.substring(0, end).split("/", -1)));

@@ -4,7 +4,6 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
-import dev.muster.config.Outcome;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.core.Bytes;
 import dev.muster.core.Limits;
@@ -13,9 +12,7 @@ import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.EntityTag;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.MediaTypes;
-import dev.muster.protocol.http.RequestPath;
 import dev.muster.protocol.http.ResponseCache;
-import dev.muster.protocol.rest.ConfigProblems;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.Attribution;
@@ -42,7 +39,6 @@ import dev.muster.service.config.ItemWritten;
 import dev.muster.service.config.PublishService;
 import dev.muster.service.watch.ReadOptions;
 import io.smallrye.mutiny.Uni;
-import io.vertx.ext.web.RoutingContext;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.BeanParam;
@@ -52,7 +48,6 @@ import jakarta.ws.rs.PATCH;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import java.time.Duration;
-import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -243,31 +238,5 @@ public class ConfigItemResource {
   @Accepts({ApiHeader.IF_MATCH, ApiHeader.FENCE})
   public Uni<Versioned<Deleted>> delete(@BeanParam ItemPath path, @BeanParam Attribution by) {
     return publisher.delete(by.call(), path.key(), precondition());
-  }
-
-  // LEGACY
-  public record Named(String namespace, String item) {
-    public static Named of(RoutingContext context) {
-      RequestPath path = RequestPath.of(context);
-      return new Named(ConfigProblems.namespace(path), path.from(5));
-    }
-  }
-
-  // LEGACY
-  static HttpResult written(
-      Outcome.Written written, Named name, boolean ofPart, @Nullable List<String> warnings) {
-    var stat = written.stat();
-    return HttpResult.of(ConfigProblems.status(written))
-        .withRevision(written.revision())
-        .withEtag(stat.modifiedRevision())
-        .withJson(
-            new ItemWritten(
-                name.namespace,
-                name.item,
-                stat.modifiedRevision(),
-                written.release() == 0 ? null : written.release(),
-                ConfigProblems.result(written),
-                ofPart ? written.inPlace() : null,
-                warnings));
   }
 }

@@ -119,7 +119,4 @@ public class ConfigsResource {
     }
     return labels;
   }
-
-  // LEGACY
-  public static final String PREFIX = "prefix";
 }
