@@ -61,6 +61,9 @@ public final class AccessRules {
     if (segments.size() <= TOP) {
       return null;
     }
+    if (path.from(TOP).equals("cluster/backup")) {
+      return one(Verb.ADMIN, Address.ALL);
+    }
     String top = segments.get(TOP);
     return switch (top) {
       case NAMESPACES ->
@@ -122,6 +125,7 @@ public final class AccessRules {
         needs.add(new Need(Verb.READ, Address.of(NAMESPACES, source, CONFIGS)));
         yield needs;
       }
+      case "restore" -> one(Verb.ADMIN, Address.ALL);
       case "instances" -> one(Verb.REGISTER, own(segments, SERVICES));
       case SERVICES -> service(segments, reads);
       case "locks",

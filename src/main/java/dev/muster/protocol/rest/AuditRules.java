@@ -41,6 +41,9 @@ final class AuditRules {
     if (method == HttpMethod.GET && path.from(0).equals(SIGN_ON)) {
       return recorded(SIGN_IN); // once the browser is back from the provider: see Recorder
     }
+    if (segments.size() > TOP && path.from(TOP).equals("cluster/backup")) {
+      return recorded("backup.save");
+    }
     if (method == HttpMethod.GET || method == HttpMethod.HEAD) {
       return ordinary("read");
     }
@@ -90,6 +93,7 @@ final class AuditRules {
       case "history" -> recorded("config.restore");
       case "rollouts" -> rollout(verb, query);
       case "change-requests" -> changeRequest(verb, segments, query);
+      case "restore" -> transfer("namespace.restore", query);
       case "import", "copy" -> transfer("config." + kind, query);
       case AccessRules.SERVICES -> service(verb, segments);
       case "instances" -> ordinary("instance.put");
