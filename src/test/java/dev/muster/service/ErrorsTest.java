@@ -51,7 +51,8 @@ class ErrorsTest {
     Set<String> used = new HashSet<>();
     try (Stream<Path> sources = Files.walk(Path.of("src/main/java"))) {
       for (Path source : sources.filter(file -> file.toString().endsWith(".java")).toList()) {
-        Matcher uses = Pattern.compile("\\bErrorCode\\.([A-Z0-9_]+)").matcher(Files.readString(source));
+        Matcher uses =
+            Pattern.compile("\\bErrorCode\\.([A-Z0-9_]+)").matcher(Files.readString(source));
         while (uses.find()) {
           used.add(uses.group(1));
         }
