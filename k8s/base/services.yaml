@@ -1,9 +1,21 @@
-# For everybody: any member that is ready.
+# Routes to members that are in a quorum and up to date.
 apiVersion: v1
 kind: Service
 metadata:
   name: muster
 spec:
+  ports:
+    - name: http
+      port: 8080
+      targetPort: http
+---
+# Routes to every member, so local reads and the dashboard keep working without a quorum.
+apiVersion: v1
+kind: Service
+metadata:
+  name: muster-any
+spec:
+  publishNotReadyAddresses: true
   ports:
     - name: http
       port: 8080

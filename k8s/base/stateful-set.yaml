@@ -75,6 +75,13 @@ spec:
                   fieldPath: status.podIP
             - name: MUSTER_DATA_DIR
               value: /data
+            # Without this Secret, everything works except secret items.
+            - name: MUSTER_SECRETS_KEYS
+              valueFrom:
+                secretKeyRef:
+                  name: muster-master-key
+                  key: keys
+                  optional: true
             - name: QUARKUS_HTTP_HOST
               value: 0.0.0.0
             # The network policy, or the network itself, sees to who can listen, and who can join. overlays/tls needs neither.

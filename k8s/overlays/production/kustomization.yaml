@@ -4,5 +4,6 @@ kind: Kustomization
 resources:
   - ../tls
   - service-monitor.yaml
+  - ../../monitoring
 patches:
   - path: apart.yaml

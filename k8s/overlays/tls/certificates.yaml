@@ -43,6 +43,10 @@ spec:
     - muster.muster
     - muster.muster.svc
     - muster.muster.svc.cluster.local
+    - muster-any
+    - muster-any.muster
+    - muster-any.muster.svc
+    - muster-any.muster.svc.cluster.local
     - localhost
   duration: 2160h
   renewBefore: 720h

@@ -11,20 +11,24 @@ import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.fabric8.certmanager.api.model.v1.Certificate;
 import io.fabric8.certmanager.api.model.v1.Issuer;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.openshift.api.model.monitoring.v1.PrometheusRule;
 import io.fabric8.openshift.api.model.monitoring.v1.ServiceMonitor;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +46,9 @@ public final class Manifests {
           PodDisruptionBudget.class,
           NetworkPolicy.class,
           ServiceMonitor.class,
+          PrometheusRule.class,
+          ConfigMap.class,
+          PersistentVolumeClaim.class,
           Issuer.class,
           Certificate.class);
   private static final ObjectMapper YAML =
@@ -143,6 +150,9 @@ public final class Manifests {
   private static String value(EnvVar variable, String pod, String address) {
     if (variable.getValueFrom() == null) {
       return variable.getValue();
+    }
+    if (variable.getValueFrom().getSecretKeyRef() != null) {
+      return "test:" + Base64.getEncoder().encodeToString(new byte[32]);
     }
     String field = variable.getValueFrom().getFieldRef().getFieldPath();
     return switch (field) {

@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -43,14 +44,20 @@ class ManifestsTest {
   private static final Pattern PROPERTY = Pattern.compile("`((?:muster|quarkus)\\.[a-z.-]+)`");
 
   @ParameterizedTest
-  @ValueSource(strings = {"base", "overlays/dev", "overlays/production", "overlays/tls"})
+  @ValueSource(
+      strings = {"base", "overlays/dev", "overlays/full", "overlays/production", "overlays/tls"})
   void portsAreThoseOfTheServer(String folder) throws Exception {
     Manifests manifests = Manifests.of(folder);
     Container container = manifests.container();
     Map<String, Integer> ports =
         container.getPorts().stream()
             .collect(Collectors.toMap(ContainerPort::getName, ContainerPort::getContainerPort));
-    assertEquals(Map.of("http", 8080, "raft", 7800), ports);
+    Map<String, Integer> expected = new HashMap<>(Map.of("http", 8080, "raft", 7800));
+    if (folder.equals("overlays/full")) {
+      expected.putAll(
+          Map.of("zookeeper", 2181, "zookeeper-tls", 2281, "dns", 8600, "dns-tcp", 8600));
+    }
+    assertEquals(expected, ports);
 
     Set<String> named = new HashSet<>();
     for (Service service : manifests.all(Service.class)) {
@@ -67,7 +74,8 @@ class ManifestsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"base", "overlays/dev", "overlays/production", "overlays/tls"})
+  @ValueSource(
+      strings = {"base", "overlays/dev", "overlays/full", "overlays/production", "overlays/tls"})
   void theServerAnswersWhatIsAskedOfIt(String folder) throws Exception {
     Manifests manifests = Manifests.of(folder);
     Container container = manifests.container();
@@ -90,9 +98,12 @@ class ManifestsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"base", "overlays/dev", "overlays/production", "overlays/tls"})
+  @ValueSource(
+      strings = {"base", "overlays/dev", "overlays/full", "overlays/production", "overlays/tls"})
   void theEnvironmentSetsWhatCanBeSet(String folder) throws Exception {
     Set<String> known = variables(Path.of("docs", "configuration.md"));
+    known.addAll(variables(Path.of("docs", "zookeeper.md")));
+    known.addAll(variables(Path.of("docs", "backup.md")));
     for (String name : Manifests.of(folder).environment("muster-0", "10.0.0.1").keySet()) {
       assertTrue(known.contains(name), () -> name + " is none of " + known);
     }
@@ -121,7 +132,8 @@ class ManifestsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"base", "overlays/dev", "overlays/production", "overlays/tls"})
+  @ValueSource(
+      strings = {"base", "overlays/dev", "overlays/full", "overlays/production", "overlays/tls"})
   void whatSelectsPodsSelectsTheServers(String folder) throws Exception {
     Manifests manifests = Manifests.of(folder);
     Map<String, String> labels =
@@ -163,6 +175,17 @@ class ManifestsTest {
     manifests.all(ServiceMonitor.class).stream()
         .flatMap(monitor -> monitor.getSpec().getEndpoints().stream())
         .forEach(endpoint -> assertEquals("https", endpoint.getScheme()));
+  }
+
+  @Test
+  void onlyTheMainServiceNeedsAQuorum() throws Exception {
+    assertEquals(
+        Map.of("muster", false, "muster-any", true, "muster-dns", true, "muster-members", true),
+        Manifests.of("overlays/full").all(Service.class).stream()
+            .collect(
+                Collectors.toMap(
+                    each -> each.getMetadata().getName(),
+                    each -> Boolean.TRUE.equals(each.getSpec().getPublishNotReadyAddresses()))));
   }
 
   /** What cert-manager writes is mounted where the server looks for it. */

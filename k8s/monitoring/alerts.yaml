@@ -1,0 +1,83 @@
+# Without the Prometheus Operator, use the content of `spec` as a rule file.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: muster
+  labels:
+    app.kubernetes.io/name: muster
+spec:
+  groups:
+    - name: muster
+      rules:
+        - alert: MusterNoQuorum
+          expr: max by (namespace, job) (muster_ready) == 0
+          for: 1m
+          labels: {severity: critical}
+          annotations:
+            summary: "No member is ready, so writes fail. Local reads still work."
+        - alert: MusterMemberDown
+          expr: up{job=~".*muster.*"} == 0
+          for: 3m
+          labels: {severity: warning}
+          annotations:
+            summary: "Prometheus cannot scrape {{ $labels.instance }}."
+        - alert: MusterMemberNotReady
+          expr: muster_ready == 0
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: "{{ $labels.instance }} has no leader or has not caught up."
+        - alert: MusterMemberLagging
+          expr: muster_member_lag > 10000
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: "Member {{ $labels.member }} is far behind the leader."
+        - alert: MusterLeaderUnstable
+          expr: max by (namespace, job) (changes(muster_leader[15m])) > 3
+          for: 1m
+          labels: {severity: warning}
+          annotations:
+            summary: "The leader keeps changing. Check the network, the disks and garbage collection."
+        - alert: MusterWritesFailing
+          expr: rate(muster_commands_unavailable_total[2m]) > 0
+          for: 5m
+          labels: {severity: critical}
+          annotations:
+            summary: "Writes through {{ $labels.instance }} time out."
+        - alert: MusterSlowDisk
+          expr: muster_fsync_seconds{quantile="0.99"} > 0.1
+          for: 10m
+          labels: {severity: warning}
+          annotations:
+            summary: "The p99 fsync latency on {{ $labels.instance }} exceeds 100 ms."
+        - alert: MusterDataNearLimit
+          expr: max by (namespace, job) (muster_tree_bytes / muster_tree_budget_bytes) > 0.8
+          for: 10m
+          labels: {severity: warning}
+          annotations:
+            summary: "The data uses over 80% of its budget. Delete data, or raise the budget and the heap."
+        - alert: MusterRateLimited
+          expr: rate(muster_requests_limited_total[5m]) > 0
+          for: 15m
+          labels: {severity: warning}
+          annotations:
+            summary: "{{ $labels.instance }} is rejecting requests. Its log names the caller."
+        - alert: MusterMassFailure
+          expr: max by (namespace, job) (muster_services_protected + muster_zones_protected) > 0
+          for: 1m
+          labels: {severity: warning}
+          annotations:
+            summary: "A service or zone lost most of its heartbeats at once. Its instances are still served."
+        - alert: MusterClockBehind
+          expr: muster_clock_behind_seconds > 30
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: "The clock on {{ $labels.instance }} is behind the cluster."
+        - alert: MusterBackupFailing
+          expr: increase(muster_backup_failures_total[1d]) > 0
+          for: 1m
+          labels: {severity: warning}
+          annotations:
+            summary: "A scheduled backup failed on {{ $labels.instance }} in the last day. Its log has the cause."

@@ -1,0 +1,134 @@
+package dev.muster.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import com.sun.net.httpserver.HttpServer;
+import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks the shipped alerts and dashboard against promtool and a real server, and trace export. */
+@Tag("extended")
+class MonitoringIT {
+  private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
+  private static final Pattern METRIC = Pattern.compile("\\b(muster|jvm|http|process)_\\w+");
+  private static final String TRACE_ID = "0123456789abcdef0123456789abcdef";
+
+  @TempDir Path directory;
+
+  private static JsonNode read(String file) throws IOException {
+    return YAML.readTree(Path.of("k8s/monitoring", file).toFile());
+  }
+
+  @Test
+  void alertsFireOnlyDuringFailures() throws Exception {
+    YAML.writeValue(directory.resolve("rules.yaml").toFile(), read("alerts.yaml").get("spec"));
+    Files.copy(
+        Path.of("src/test/resources/monitoring/alerts-test.yaml"), directory.resolve("test.yaml"));
+    promtool("test", "test.yaml");
+  }
+
+  @Test
+  void dashboardQueriesAreValid() throws Exception {
+    var rules =
+        read("grafana-dashboard.json").findValuesAsText("expr").stream()
+            .map(
+                query -> Map.of("record", "panel", "expr", query.replace("$__rate_interval", "1m")))
+            .toList();
+    YAML.writeValue(
+        directory.resolve("panels.yaml").toFile(),
+        Map.of("groups", List.of(Map.of("name", "panels", "rules", rules))));
+    promtool("check", "panels.yaml");
+  }
+
+  private void promtool(String command, String file) throws Exception {
+    assumeTrue(
+        Arrays.stream(System.getenv("PATH").split(File.pathSeparator, -1))
+            .anyMatch(folder -> Files.isExecutable(Path.of(folder, "promtool"))),
+        "promtool is not installed");
+    Process process =
+        new ProcessBuilder("promtool", command, "rules", file)
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, process.waitFor(), output);
+  }
+
+  @Test
+  void serverExportsTheQueriedMetricsAndJoinsTheCallersTrace() throws Exception {
+    List<byte[]> exports = new CopyOnWriteArrayList<>();
+    HttpServer collector =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    collector.createContext(
+        "/v1/traces",
+        exchange -> {
+          exports.add(exchange.getRequestBody().readAllBytes());
+          exchange.sendResponseHeaders(200, -1);
+          exchange.close();
+        });
+    collector.start();
+    try (MusterProcess node = new MusterProcess("n1", directory.resolve("data"), directory)) {
+      node.set("muster.backup.dir", directory.resolve("backups").toString())
+          .set("quarkus.otel.sdk.disabled", "false")
+          .set("quarkus.otel.bsp.schedule.delay", "100ms")
+          .set("quarkus.otel.exporter.otlp.protocol", "http/protobuf")
+          .set(
+              "quarkus.otel.exporter.otlp.endpoint",
+              "http://127.0.0.1:" + collector.getAddress().getPort())
+          .start()
+          .awaitReady();
+      send(node, "PUT", "/api/v1/namespaces/shop");
+      Await.until(
+          Duration.ofSeconds(30),
+          () -> "the span is exported",
+          () ->
+              exports.stream().anyMatch(body -> HexFormat.of().formatHex(body).contains(TRACE_ID)));
+
+      String metrics = send(node, "GET", "/q/metrics");
+      for (String file : List.of("alerts.yaml", "grafana-dashboard.json")) {
+        METRIC
+            .matcher(read(file).findValuesAsText("expr").toString())
+            .results()
+            .map(match -> match.group())
+            .forEach(
+                name ->
+                    assertTrue(
+                        Pattern.compile("(?m)^" + name + "[ {]").matcher(metrics).find(), name));
+      }
+    } finally {
+      collector.stop(0);
+    }
+  }
+
+  private static String send(MusterProcess node, String method, String path) throws Exception {
+    HttpRequest request =
+        HttpRequest.newBuilder(node.uri().resolve(path))
+            .header("traceparent", "00-" + TRACE_ID + "-0123456789abcdef-01")
+            .method(method, HttpRequest.BodyPublishers.noBody())
+            .build();
+    return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()).body();
+  }
+}

@@ -1,0 +1,50 @@
+# For `promtool test rules`. A member is healthy for ten minutes, and then everything fails.
+rule_files: [rules.yaml]
+tests:
+  - interval: 1m
+    input_series:
+      - series: 'muster_ready{job="muster"}'
+        values: 1x10 0x60
+      - series: 'up{job="muster"}'
+        values: 1x10 0x60
+      - series: 'muster_member_lag{job="muster", member="n2"}'
+        values: 5x10 20000x60
+      - series: 'muster_leader{job="muster"}'
+        values: 1x10 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1
+      - series: 'muster_commands_unavailable_total{job="muster"}'
+        values: 0x10 1+5x60
+      - series: 'muster_fsync_seconds{job="muster", quantile="0.99"}'
+        values: 0.005x10 0.5x60
+      - series: 'muster_tree_bytes{job="muster"}'
+        values: 10x10 90x60
+      - series: 'muster_requests_limited_total{job="muster"}'
+        values: 0x10 1+5x60
+      - series: 'muster_services_protected{job="muster"}'
+        values: 0x10 1x60
+      - series: 'muster_clock_behind_seconds{job="muster"}'
+        values: 0x10 90x60
+      - series: 'muster_backup_failures_total{job="muster"}'
+        values: 0x10 1x60
+      - series: 'muster_tree_budget_bytes{job="muster"}'
+        values: 100x70
+      - series: 'muster_zones_protected{job="muster"}'
+        values: 0x70
+    promql_expr_test:
+      - expr: ALERTS
+        eval_time: 10m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 40m
+        exp_samples:
+          - {labels: '{alertname="MusterNoQuorum"}', value: 1}
+          - {labels: '{alertname="MusterMemberDown"}', value: 1}
+          - {labels: '{alertname="MusterMemberNotReady"}', value: 1}
+          - {labels: '{alertname="MusterMemberLagging"}', value: 1}
+          - {labels: '{alertname="MusterLeaderUnstable"}', value: 1}
+          - {labels: '{alertname="MusterWritesFailing"}', value: 1}
+          - {labels: '{alertname="MusterSlowDisk"}', value: 1}
+          - {labels: '{alertname="MusterDataNearLimit"}', value: 1}
+          - {labels: '{alertname="MusterRateLimited"}', value: 1}
+          - {labels: '{alertname="MusterMassFailure"}', value: 1}
+          - {labels: '{alertname="MusterClockBehind"}', value: 1}
+          - {labels: '{alertname="MusterBackupFailing"}', value: 1}
