@@ -40,6 +40,7 @@
     <dropwizard-metrics.version>4.1.12.1</dropwizard-metrics.version>
     <dnsjava.version>3.6.3</dnsjava.version>
     <java-diff-utils.version>4.16</java-diff-utils.version>
+    <picocli.version>4.7.7</picocli.version>
     <bucket4j.version>8.21.0</bucket4j.version>
     <jspecify.version>1.0.0</jspecify.version>
     <spring-boot.version>3.5.16</spring-boot.version>
@@ -53,6 +54,7 @@
     <compiler-plugin.version>3.14.1</compiler-plugin.version>
     <surefire-plugin.version>3.5.4</surefire-plugin.version>
     <resources-plugin.version>3.4.0</resources-plugin.version>
+    <assembly-plugin.version>3.7.1</assembly-plugin.version>
     <clean-plugin.version>3.5.0</clean-plugin.version>
     <jar-plugin.version>3.5.0</jar-plugin.version>
     <install-plugin.version>3.1.4</install-plugin.version>
@@ -208,6 +210,11 @@
     <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-caffeine</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <version>${picocli.version}</version>
     </dependency>
     <!-- @Min and @Max on query parameters. -->
     <dependency>
@@ -504,6 +511,34 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <version>${jar-plugin.version}</version>
+        <configuration>
+          <archive>
+            <manifest>
+              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+            </manifest>
+          </archive>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <version>${assembly-plugin.version}</version>
+        <configuration>
+          <descriptors>
+            <descriptor>src/main/dist/assembly.xml</descriptor>
+          </descriptors>
+          <appendAssemblyId>false</appendAssemblyId>
+          <attach>false</attach>
+          <tarLongFileMode>posix</tarLongFileMode>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -1,27 +1,32 @@
 package dev.muster.boot;
 
+import dev.muster.cli.Cli;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import java.security.Security;
 
-/** Where the process begins. */
+/** The entry point of the server and the command line. */
 @QuarkusMain
 public final class Main {
   private Main() {}
 
-  /** Starts a node and runs it until it is told to stop. */
+  /** Runs a command or, without arguments, a node. */
   public static void main(String... arguments) {
-    // Quarkus would answer a malformed path with an empty 400; the REST door's Gate looks at every
-    // path itself, more strictly, and says what is wrong. Read once, before anything is started.
+    if (arguments.length == 0) {
+      serve();
+    } else {
+      System.exit(Cli.run(Main::serve, arguments));
+    }
+  }
+
+  /** The libraries read these properties once, so they are set before Quarkus starts. */
+  private static void serve() {
+    // RequestGate and StrictRequests explain malformed requests. Vert.x would send an empty 400.
     System.setProperty("vertx.disableURIValidation", "true");
-    // What cannot be read as HTTP is answered by the REST door too: see its StrictRequests.
     System.setProperty("io.netty.bootstrap.extensions", "serviceload");
-    // A name server that fails for a moment is asked again by the next check, rather than be taken
-    // to have failed for the 10 seconds that follow. Read once, when the first name is looked up.
+    // Members and checked instances move, so cache DNS results briefly and failures not at all.
     Security.setProperty("networkaddress.cache.negative.ttl", "0");
-    // A member, or an instance that is checked, may have moved: the JVM would not ask for 30
-    // seconds.
     Security.setProperty("networkaddress.cache.ttl", "5");
-    Quarkus.run(null, StartFailures::exit, arguments);
+    Quarkus.run(null, StartFailures::exit);
   }
 }

@@ -1,0 +1,133 @@
+package dev.muster.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.core.Limits;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "apply",
+    description = "Publish a directory's files as items, after validating all of them.")
+final class ApplyCommand implements Callable<Integer> {
+  @Parameters(paramLabel = "DIR")
+  Path directory = Path.of(".");
+
+  @Option(names = "--dry-run", description = "Show the changes without applying them.")
+  boolean dryRun;
+
+  @Option(names = "--prune", description = "Delete items that have no file, except secrets.")
+  boolean prune;
+
+  @Option(names = "--under", paramLabel = "FOLDER", description = "Apply to this folder only.")
+  @Nullable String under;
+
+  @Mixin Attribution attribution = new Attribution();
+
+  private final Connection connection;
+  private final Terminal terminal;
+
+  ApplyCommand(Connection connection, Terminal terminal) {
+    this.connection = connection;
+    this.terminal = terminal;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    if (!Files.isDirectory(directory)) {
+      throw new CliException(directory + " is not a directory.");
+    }
+    var archive = new ByteArrayOutputStream();
+    try (var zip = new ZipOutputStream(archive)) {
+      if (add(zip, directory, "") == 0) {
+        throw new CliException(directory + " has no files.");
+      }
+    }
+    byte[] bytes = archive.toByteArray();
+    BodyPublisher upload =
+        BodyPublishers.ofInputStream(
+            () ->
+                terminal.withProgress("Uploading", bytes.length, new ByteArrayInputStream(bytes)));
+    Request request =
+        attribution
+            .on(connection.request("POST", "import"))
+            .param("format", "directory")
+            .param("mode", prune ? "mirror" : "merge")
+            .param("under", under)
+            .param("dryRun", dryRun)
+            .param("diff", dryRun)
+            .header("Content-Type", "application/zip")
+            .timeout(Duration.ofMinutes(10))
+            .body(BodyPublishers.fromPublisher(upload, bytes.length));
+    JsonNode result = connection.open().json(request);
+    terminal.result(result, summary(result));
+    terminal.problems(result);
+    return 0;
+  }
+
+  /** Adds the files in a folder, except hidden ones, and returns their number. */
+  private int add(ZipOutputStream zip, Path folder, String prefix) throws IOException {
+    int count = 0;
+    try (Stream<Path> entries = Files.list(folder)) {
+      for (Path entry : entries.sorted().toList()) {
+        String name = entry.getFileName().toString();
+        if (name.startsWith(".")) {
+          continue;
+        }
+        if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+          count += add(zip, entry, prefix + name + "/");
+        } else if (!Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS)) {
+          // Following a link could publish any local file, and skipping it could prune its item.
+          throw new CliException(
+              entry + " is a link or a special file. Replace it with a regular file.");
+        } else if (Files.size(entry) > Limits.NODE_DATA_BYTES_MAX) {
+          throw new CliException(
+              entry + " exceeds the item limit of " + Limits.NODE_DATA_BYTES_MAX + " bytes.");
+        } else {
+          zip.putNextEntry(new ZipEntry(prefix + name));
+          Files.copy(entry, zip);
+          count++;
+        }
+      }
+    }
+    return count;
+  }
+
+  /** Describes the result or the plan of an import. */
+  static String summary(JsonNode result) {
+    StringBuilder text = new StringBuilder();
+    for (JsonNode step : result.path("steps")) {
+      String action = step.path("action").asText();
+      if (!action.equals("unchanged")) {
+        text.append(
+            "%s %s%n%s"
+                .formatted(action, step.path("name").asText(), step.path("unified").asText("")));
+      }
+    }
+    for (JsonNode skipped : result.path("skipped")) {
+      text.append(
+          "skip %s: %s%n".formatted(skipped.path("file").asText(), skipped.path("why").asText()));
+    }
+    return text
+        + (result.path("dryRun").asBoolean() ? "Dry run: " : "")
+        + Stream.of("created", "replaced", "deleted", "unchanged")
+            .map(count -> result.path(count) + " " + count)
+            .collect(Collectors.joining(", "));
+  }
+}

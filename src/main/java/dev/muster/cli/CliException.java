@@ -1,0 +1,34 @@
+package dev.muster.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+/** A failure that is reported as a message, without a stack trace. */
+final class CliException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  private final transient JsonNode problem;
+
+  CliException(String detail) {
+    this(Api.JSON.createObjectNode().put("detail", detail));
+  }
+
+  /** Wraps the problem details that a server returned. */
+  CliException(JsonNode problem) {
+    super(problem.path("detail").asText());
+    this.problem = problem;
+  }
+
+  JsonNode problem() {
+    return problem;
+  }
+
+  boolean hasCode(String code) {
+    return problem.path("code").asText().equals(code);
+  }
+
+  /** Returns whether the server was unreachable or unavailable, so that a retry may succeed. */
+  boolean isTransient() {
+    int status = problem.path("status").asInt(503);
+    return status == 429 || (status >= 502 && status <= 504);
+  }
+}

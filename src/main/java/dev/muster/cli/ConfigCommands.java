@@ -1,0 +1,200 @@
+package dev.muster.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.core.Limits;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "config", description = "Read and change configuration items.")
+record ConfigCommands(Connection connection, Terminal terminal) {
+  private static final String ABSENT = "\"0\"";
+
+  @Command(description = "List items.")
+  void list(@Parameters(paramLabel = "PREFIX", arity = "0..1") @Nullable String prefix)
+      throws IOException {
+    JsonNode items =
+        connection
+            .open()
+            .list("items", () -> connection.request("GET", "configs").param("prefix", prefix));
+    terminal.result(items, Terminal.table(items, "name", "revision", "size", "modified"));
+  }
+
+  @Command(description = "Print an item.")
+  void get(
+      @Parameters(paramLabel = "ITEM") String item,
+      @Option(names = "--release", description = "Print an earlier release.")
+          @Nullable Long release)
+      throws IOException {
+    print(
+        item,
+        connection.open().send(request("GET", "configs", item).param("release", release)),
+        false);
+  }
+
+  @Command(description = "Publish a file as an item.")
+  void put(
+      @Parameters(paramLabel = "ITEM") String item,
+      @Parameters(paramLabel = "FILE", description = "The content, or - for standard input.")
+          String file,
+      @Option(names = "--type", description = "The media type. Default: by the item's extension.")
+          @Nullable String type,
+      @Option(names = "--secret", description = "Encrypt the item.") boolean secret,
+      @Option(names = "--if-revision", description = "Require this revision, or 0 for a new item.")
+          @Nullable Long revision,
+      @Mixin Attribution attribution)
+      throws IOException {
+    write(
+        attribution
+            .on(request("PUT", "configs", item))
+            .param("secret", secret ? true : null)
+            .header("Content-Type", type)
+            .header("If-Match", revision == null ? null : "\"" + revision + "\"")
+            .body(read(file)));
+  }
+
+  @Command(description = "Delete an item. Its history is kept.")
+  void delete(@Parameters(paramLabel = "ITEM") String item, @Mixin Attribution attribution)
+      throws IOException {
+    write(attribution.on(request("DELETE", "configs", item)));
+  }
+
+  @Command(
+      description = "Compare an item with a file, or two releases. Exits with 3 if they differ.")
+  int diff(
+      @Parameters(paramLabel = "ITEM") String item,
+      @Parameters(paramLabel = "FILE", arity = "0..1") @Nullable String file,
+      @Option(names = "--from", description = "The older release.") @Nullable Long from,
+      @Option(names = "--to", description = "The newer release, if there is no file.")
+          @Nullable Long to)
+      throws IOException {
+    Request request =
+        file == null
+            ? request("GET", "diff", item)
+            : request("POST", "diff", item).body(read(file));
+    JsonNode diff = connection.open().json(request.param("from", from).param("to", to));
+    boolean same = diff.path("same").asBoolean();
+    String lines = diff.path("unified").asText("").stripTrailing();
+    terminal.result(
+        diff, same || !lines.isEmpty() ? lines : "The binary content or its type differs.");
+    terminal.problems(diff);
+    return same ? 0 : Cli.UNMET;
+  }
+
+  @Command(description = "List an item's releases, newest first.")
+  void history(
+      @Parameters(paramLabel = "ITEM") String item,
+      @Option(names = "--limit", defaultValue = "20", description = "Default: 20.") int limit)
+      throws IOException {
+    JsonNode releases =
+        connection
+            .open()
+            .json(request("GET", "history", item).param("limit", limit))
+            .path("releases");
+    terminal.result(
+        releases, Terminal.table(releases, "release", "at", "action", "author", "message"));
+  }
+
+  @Command(description = "Publish an earlier release again.")
+  void rollback(
+      @Parameters(paramLabel = "ITEM") String item,
+      @Parameters(paramLabel = "RELEASE") long release,
+      @Mixin Attribution attribution)
+      throws IOException {
+    write(attribution.on(request("POST", "history", item)).param("rollback", release));
+  }
+
+  @Command(description = "Print an item now and whenever it changes.")
+  void watch(
+      @Parameters(paramLabel = "ITEM") String item,
+      @Option(names = "--count", description = "Exit after this many versions.")
+          @Nullable Long count)
+      throws IOException, InterruptedException {
+    Api api = connection.open();
+    String etag = null;
+    long remaining = count == null ? Long.MAX_VALUE : count;
+    while (remaining > 0 && !terminal.isClosed()) {
+      try {
+        var response =
+            api.send(request("GET", "configs", item).header("If-None-Match", etag).waiting(30));
+        if (response.statusCode() == 200) {
+          print(item, response, true);
+          remaining--;
+        }
+        response.body().close();
+        etag = response.headers().firstValue("ETag").orElseThrow();
+      } catch (CliException failure) {
+        if (failure.hasCode("unknown-item")) {
+          terminal.result(Api.JSON.createObjectNode().put("name", item).put("revision", 0), "");
+          terminal.note(item + " does not exist. Waiting for it.");
+          etag = ABSENT;
+        } else if (failure.isTransient() && etag != null) {
+          terminal.note("Retrying: " + failure.getMessage());
+          Thread.sleep(1_000);
+        } else {
+          throw failure;
+        }
+      }
+    }
+  }
+
+  private Request request(String method, String collection, String item) {
+    return connection.request(method, collection).below(item.split("/", -1));
+  }
+
+  private static BodyPublisher read(String file) throws IOException {
+    try (InputStream content = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
+      byte[] bytes = content.readNBytes(Limits.NODE_DATA_BYTES_MAX + 1);
+      if (bytes.length > Limits.NODE_DATA_BYTES_MAX) {
+        throw new CliException(
+            file + " exceeds the item limit of " + Limits.NODE_DATA_BYTES_MAX + " bytes.");
+      }
+      return BodyPublishers.ofByteArray(bytes);
+    }
+  }
+
+  private void write(Request request) throws IOException {
+    JsonNode written = connection.open().json(request);
+    terminal.result(
+        written,
+        "%s %s (revision %s)"
+            .formatted(
+                written.path("name").asText(),
+                written.path("result").asText(),
+                written.path("revision")));
+  }
+
+  private void print(String item, HttpResponse<InputStream> response, boolean endLine)
+      throws IOException {
+    byte[] content = response.body().readAllBytes();
+    String text = new String(content, StandardCharsets.UTF_8);
+    if (!terminal.json) {
+      terminal.content(content);
+      if (endLine && !text.endsWith("\n")) {
+        terminal.content(new byte[] {'\n'});
+      }
+      return;
+    }
+    String etag = response.headers().firstValue("ETag").orElseThrow();
+    ObjectNode json =
+        Api.JSON
+            .createObjectNode()
+            .put("name", item)
+            .put("revision", Long.parseLong(etag.replaceAll("\\D", "")))
+            .put("contentType", response.headers().firstValue("Content-Type").orElse(""));
+    boolean isText = Arrays.equals(content, text.getBytes(StandardCharsets.UTF_8));
+    terminal.result(isText ? json.put("content", text) : json.put("contentBase64", content), "");
+  }
+}

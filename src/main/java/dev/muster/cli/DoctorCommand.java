@@ -1,0 +1,107 @@
+package dev.muster.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import picocli.CommandLine.Command;
+
+@Command(
+    name = "doctor",
+    description = "Check the cluster's health. Exits with 3 if a check fails.")
+record DoctorCommand(Connection connection, Terminal terminal) implements Callable<Integer> {
+  private static final long LAG_ENTRIES_MAX = 10_000;
+  private static final long DISK_FREE_BYTES_MIN = 1L << 30;
+
+  @Override
+  public Integer call() throws IOException {
+    Api api = connection.open();
+    JsonNode checks =
+        diagnose(
+            api.json(new Request("GET", "cluster")),
+            api.json(
+                new Request("GET", "cluster", "nodes")
+                    .param("digest", true)
+                    .timeout(Duration.ofMinutes(1))));
+    terminal.result(checks, Terminal.table(checks, "check", "status", "advice"));
+    return checks.findValuesAsText("status").contains("fail") ? Cli.UNMET : 0;
+  }
+
+  static ArrayNode diagnose(JsonNode cluster, JsonNode members) {
+    ArrayNode checks = Api.JSON.createArrayNode();
+    JsonNode nodes = members.path("nodes");
+    JsonNode silent = members.path("silentNodes");
+    add(
+        checks,
+        "quorum",
+        cluster.path("ready").asBoolean(),
+        "fail",
+        "This node has no leader or has not caught up. Start a majority of the members.");
+    add(
+        checks,
+        "members",
+        silent.isEmpty(),
+        "fail",
+        "No response from " + silent + ". Check their logs and the network.");
+    add(
+        checks,
+        "redundancy",
+        cluster.path("failuresTolerated").asInt() > 0,
+        "warn",
+        "One more failure stops writes. Run at least three members.");
+    add(
+        checks,
+        "versions",
+        Set.copyOf(nodes.findValuesAsText("version")).size() <= 1,
+        "warn",
+        "Members run different versions. Finish the upgrade.");
+    List<String> lagging = names(nodes, node -> node.path("lag").asLong() > LAG_ENTRIES_MAX);
+    add(checks, "replication", lagging.isEmpty(), "warn", "Far behind the leader: " + lagging);
+    // Digests are comparable only at the same log position.
+    boolean consistent =
+        Set.copyOf(nodes.findValues("digest")).size()
+            == Set.copyOf(nodes.findValuesAsText("applied")).size();
+    add(
+        checks,
+        "consistency",
+        consistent,
+        "fail",
+        "Members hold different data at the same log position. See docs/operations.md.");
+    List<String> full =
+        names(
+            nodes,
+            node ->
+                node.path("diskFreeBytes").asLong(Long.MAX_VALUE)
+                    < DISK_FREE_BYTES_MIN + node.path("snapshotBytes").asLong());
+    add(
+        checks,
+        "disk",
+        full.isEmpty(),
+        "fail",
+        "Less than 1 GiB free after the next snapshot: " + full);
+    add(
+        checks,
+        "data",
+        cluster.path("dataBytes").asDouble() < 0.8 * cluster.path("dataBudgetBytes").asDouble(),
+        "warn",
+        "Over 80% of the data budget is used. Delete data, or raise the budget and the heap.");
+    return checks;
+  }
+
+  private static List<String> names(JsonNode nodes, Predicate<JsonNode> matches) {
+    return nodes.valueStream().filter(matches).map(node -> node.path("name").asText()).toList();
+  }
+
+  private static void add(
+      ArrayNode checks, String name, boolean passed, String severity, String advice) {
+    checks
+        .addObject()
+        .put("check", name)
+        .put("status", passed ? "ok" : severity)
+        .put("advice", passed ? "" : advice);
+  }
+}

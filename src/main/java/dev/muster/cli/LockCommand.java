@@ -1,0 +1,92 @@
+package dev.muster.cli;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "lock",
+    description = "Run a command while holding a lock.",
+    footer = "%nThe command gets MUSTER_FENCING_TOKEN, and is stopped if the lock is lost.",
+    showEndOfOptionsDelimiterInUsageHelp = true)
+final class LockCommand implements Callable<Integer> {
+  @Parameters(index = "0", paramLabel = "LOCK")
+  String lock = "";
+
+  @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND")
+  List<String> command = new ArrayList<>();
+
+  @Option(
+      names = "--wait",
+      paramLabel = "SECONDS",
+      description = "Exit with 3 after this long. Default: no limit.")
+  int waitSeconds = Integer.MAX_VALUE;
+
+  @Option(
+      names = "--ttl",
+      paramLabel = "SECONDS",
+      description = "How long the lock outlives this process. Default: 15.")
+  int ttlSeconds = 15;
+
+  private final Connection connection;
+  private final Terminal terminal; private @Nullable Process child; private boolean finished;
+
+  LockCommand(Connection connection, Terminal terminal) {
+    this.connection = connection;
+    this.terminal = terminal;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    if (lock.contains(",")) {
+      throw new CliException("Name a single lock, without commas.");
+    }
+    LockLease lease = new LockLease(connection, lock, Duration.ofSeconds(ttlSeconds));
+Runtime.getRuntime().addShutdownHook(new Thread(() -> finish(lease)));
+try { if (lease.acquire(waitSeconds)) { return run(lease); }
+terminal.note("Lock '" + lock + "' is held by another session."); return Cli.UNMET; } finally { finish(lease); } }
+
+private int run(LockLease lease) throws IOException, InterruptedException {
+    if (!lease.isValid()) {
+      throw new CliException(
+          "Cannot confirm lock '"
+              + lock
+              + "'. The token needs the lock and read permissions, and the cluster needs a quorum.");
+    }
+    ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+    builder.environment().put("MUSTER_FENCING_TOKEN", Long.toString(lease.token()));
+    Process process = start(builder);
+    while (!process.waitFor(100, TimeUnit.MILLISECONDS)) {
+      if (!lease.isValid()) {
+        
+        throw new CliException("Lost lock '" + lock + "'. The command was stopped.");
+      }
+    }
+    return process.exitValue();
+  }
+
+  private synchronized Process start(ProcessBuilder builder) throws IOException { if (finished) { throw new CliException("Interrupted."); } child = builder.start(); return child; }
+
+/** Stops the command before it releases the lock. Also runs on Ctrl-C and SIGTERM. */
+private synchronized void finish(LockLease lease) { if (finished) { return; } finished = true;
+if (child != null && child.isAlive()) { stop(Stream.concat(Stream.of(child.toHandle()), child.descendants()).toList()); }
+lease.close(); }
+
+/** Sends SIGTERM, and SIGKILL in time for the lease's safety margin. */
+  private void stop(List<ProcessHandle> processes) {
+    processes.forEach(ProcessHandle::destroy);
+    CompletableFuture.allOf(
+            processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
+        .completeOnTimeout(null, ttlSeconds * 1_000L / 5, TimeUnit.MILLISECONDS)
+        .join();
+    processes.forEach(ProcessHandle::destroyForcibly);
+  }
+}

@@ -1,0 +1,118 @@
+package dev.muster.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** A session that holds one lock and renews itself in the background. */
+final class LockLease  {
+  private final Api api;
+  private final Connection connection;
+  private final String lock;
+  private final Duration ttl;
+  private final JsonNode session;
+  private final ScheduledExecutorService heartbeats = Executors.newSingleThreadScheduledExecutor();
+  private volatile long token;
+  private volatile long confirmedNanos;
+  private volatile boolean revoked;
+
+  LockLease(Connection connection, String lock, Duration ttl) throws IOException {
+    this.api = connection.open();
+    this.connection = connection;
+    this.lock = lock;
+    this.ttl = ttl;
+    confirmedNanos = System.nanoTime();
+    session =
+        api.json(
+            new Request("POST", "sessions")
+                .json(
+                    Map.of(
+                        "ttlSeconds",
+                        ttl.toSeconds(),
+                        "owner",
+                        "muster lock, process " + ProcessHandle.current().pid())));
+    var unused =
+        heartbeats.scheduleAtFixedRate(this::renew, 0, ttl.toMillis() / 8, TimeUnit.MILLISECONDS);
+  }
+
+  /** Waits in the lock's queue, and returns false on timeout. */
+  boolean acquire(long waitSeconds) throws InterruptedException {
+    Instant deadline = Instant.now().plusSeconds(waitSeconds);
+    long remaining = waitSeconds;
+    do {
+      try {
+        JsonNode claim = api.json(claim("PUT").param("stay", true).waiting(remaining));
+        if (claim.path("held").asBoolean()) {
+          token = claim.path("token").asLong();
+          renew();
+          return true;
+        }
+      } catch (CliException failure) {
+        if (!failure.isTransient() || !isValid()) {
+          throw failure;
+        }
+        Thread.sleep(200);
+      }
+      remaining = Duration.between(Instant.now(), deadline).toSeconds();
+    } while (remaining > 0);
+    return false;
+  }
+
+  long token() {
+    return token;
+  }
+
+  /** Turns false a third of the TTL before the cluster could give the lock to another session. */
+  boolean isValid() {
+    return !revoked && System.nanoTime() - confirmedNanos < ttl.toNanos() * 2 / 3;
+  }
+
+  private void renew() {
+    long sentNanos = System.nanoTime();
+    Duration timeout = ttl.dividedBy(4);
+    try {
+      api.json(session("PUT").timeout(timeout));
+      if (token != 0) {
+        // Fails after a forced release, and on a node that is cut off from the majority.
+        api.json(claim("GET").param("consistency", "linearizable").timeout(timeout));
+      }
+      confirmedNanos = sentNanos;
+    } catch (CliException failure) {
+      if (!failure.isTransient()) {
+        revoked = true;
+      }
+    }
+  }
+
+  /** Releases before closing the session, which would otherwise start the lock delay. */
+  void close() {
+    heartbeats.shutdownNow();
+    for (Request request : List.of(claim("DELETE"), session("DELETE"))) {
+      try {
+        api.json(request.timeout(ttl.dividedBy(4)));
+      } catch (CliException ignored) {
+        // The claim is gone already, or will expire with the session.
+      }
+    }
+  }
+
+  private Request claim(String method) {
+    return withSession(connection.request(method, "locks", lock, "claims"));
+  }
+
+  private Request session(String method) {
+    return withSession(new Request(method, "sessions"));
+  }
+
+  private Request withSession(Request request) {
+    return request
+        .below(session.path("id").asText())
+        .header("Muster-Session-Secret", session.path("secret").asText());
+  }
+}

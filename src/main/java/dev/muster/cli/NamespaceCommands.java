@@ -1,0 +1,25 @@
+package dev.muster.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "namespace", description = "List and create namespaces.")
+record NamespaceCommands(Connection connection, Terminal terminal) {
+  @Command(description = "List namespaces.")
+  void list() throws IOException {
+    JsonNode all =
+        connection
+            .open()
+            .list("namespaces", () -> new Request("GET", "namespaces").param("counts", true));
+    terminal.result(all, Terminal.table(all, "name", "items", "services", "description"));
+  }
+
+  @Command(description = "Create a namespace.")
+  void create(@Parameters(paramLabel = "NAME") String name) throws IOException {
+    terminal.result(
+        connection.open().json(new Request("PUT", "namespaces", name).header("If-None-Match", "*")),
+        "Created namespace " + name + ".");
+  }
+}

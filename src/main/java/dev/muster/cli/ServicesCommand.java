@@ -1,0 +1,39 @@
+package dev.muster.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "services", description = "List services, or the instances of one.")
+final class ServicesCommand implements Callable<Integer> {
+  @Parameters(paramLabel = "SERVICE", arity = "0..1")
+  @Nullable String service;
+
+  private final Connection connection;
+  private final Terminal terminal;
+
+  ServicesCommand(Connection connection, Terminal terminal) {
+    this.connection = connection;
+    this.terminal = terminal;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    Api api = connection.open();
+    String name = service;
+    if (name == null) {
+      JsonNode all = api.list("services", () -> connection.request("GET", "services"));
+      terminal.result(all, Terminal.table(all, "name", "instances", "passing", "drained"));
+    } else {
+      JsonNode all =
+          api.list("instances", () -> connection.request("GET", "services", name, "instances"));
+      terminal.result(
+          all,
+          Terminal.table(all, "id", "address", "port", "health", "zone", "version", "draining"));
+    }
+    return 0;
+  }
+}

@@ -1,0 +1,125 @@
+package dev.muster.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+/** Writes results to standard output as text or JSON, and everything else to standard error. */
+final class Terminal {
+  private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\n\\t]]");
+
+  private final PrintStream out;
+  private final PrintStream err;
+  private final boolean interactive;
+
+  @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print results as JSON.")
+  boolean json;
+
+  Terminal(PrintStream out, PrintStream err, boolean interactive) {
+    this.out = out;
+    this.err = err;
+    this.interactive = interactive;
+  }
+
+  /** Prints the result as JSON if that was requested, and otherwise the text. */
+  void result(JsonNode result, String text) {
+    result.path("warnings").forEach(warning -> note("Warning: " + warning.asText()));
+    if (json || !text.isEmpty()) {
+      out.println(json ? result.toString() : printable(text));
+    }
+  }
+
+  /** Writes content unchanged. */
+  void content(byte[] bytes) {
+    out.writeBytes(bytes);
+    out.flush();
+  }
+
+  /** Returns whether the reader of standard output has gone, as {@code head} does. */
+  boolean isClosed() {
+    return out.checkError();
+  }
+
+  void note(String text) {
+    err.println(printable(text));
+  }
+
+  /** Asks a yes-or-no question. Without a terminal, the answer is no. */
+boolean confirm(String question) { var console = interactive ? System.console() : null; return console != null && String.valueOf(console.readLine("%s [y/N] ", question)).matches("(?i)y(es)?"); }
+
+void error(CliException failure) {
+    if (json) {
+      err.println(failure.problem());
+      return;
+    }
+    note(
+        "Error: "
+            + (failure.hasCode("token-needed")
+                ? "Authentication required. Set MUSTER_TOKEN or --token-file."
+                : failure.getMessage()));
+    problems(failure.problem());
+  }
+
+  /** Lists the syntax errors, schema violations and failed items in a response. */
+  void problems(JsonNode response) {
+    response.path("problems").forEach(problem -> note("  " + fields(problem)));
+    response
+        .path("steps")
+        .valueStream()
+        .filter(step -> step.has("problem"))
+        .forEach(
+            step -> note("  " + step.path("name").asText() + ": " + fields(step.get("problem"))));
+  }
+
+  private static String fields(JsonNode node) {
+    return node.isObject()
+        ? node.propertyStream()
+            .map(field -> field.getKey() + ": " + fields(field.getValue()))
+            .collect(Collectors.joining(", "))
+        : node.isArray() ? node.toString() : node.asText();
+  }
+
+  /** Shows a progress bar while the stream is read. The total is negative if it is unknown. */
+  InputStream withProgress(String label, long totalBytes, InputStream stream) {
+    return interactive && !json ? new ProgressStream(stream, label, totalBytes, err) : stream;
+  }
+
+  /** Formats the given fields of each row as aligned columns. */
+  static String table(JsonNode rows, String... fields) {
+    List<List<String>> lines = new ArrayList<>();
+    lines.add(
+        Stream.of(fields)
+            .map(field -> field.replaceAll("[A-Z]", "-$0").toUpperCase(Locale.ROOT))
+            .toList());
+    for (JsonNode row : rows) {
+      lines.add(
+          Stream.of(fields)
+              .map(field -> row.path(field).asText("-").replaceAll("\\s", " "))
+              .toList());
+    }
+    String format =
+        IntStream.range(0, fields.length)
+            .map(
+                column ->
+                    lines.stream().mapToInt(line -> line.get(column).length()).max().orElse(1))
+            .mapToObj(width -> "%-" + width + "s")
+            .collect(Collectors.joining("  "));
+    return lines.stream()
+        .map(line -> format.formatted(line.toArray()).stripTrailing())
+        .collect(Collectors.joining("\n"));
+  }
+
+  /** Keeps stored text from sending escape sequences to the terminal. */
+  private static String printable(String text) {
+    return CONTROL.matcher(text.replace("\r\n", "\n")).replaceAll("?");
+  }
+}

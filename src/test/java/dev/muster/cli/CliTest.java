@@ -1,0 +1,234 @@
+package dev.muster.cli;
+
+import static io.restassured.RestAssured.given;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.protocol.rest.Http;
+import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.RestAssured;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@QuarkusTest
+class CliTest {
+  private static final AtomicInteger NAMESPACES = new AtomicInteger();
+
+  private String namespace;
+  private Path directory;
+
+  private record Run(int exit, String out, String err) {
+    JsonNode json() throws IOException {
+      return Api.JSON.readTree(out);
+    }
+  }
+
+  @BeforeEach
+  void createNamespace(@TempDir Path temporary) {
+    directory = temporary;
+    namespace = "cli-" + NAMESPACES.incrementAndGet();
+    ok("namespace", "create", namespace);
+  }
+
+  private static String url() {
+    return "http://127.0.0.1:" + RestAssured.port;
+  }
+
+  private String api(String path) {
+    return "/api/v1/namespaces/" + namespace + path;
+  }
+
+  private Run run(ByteArrayOutputStream out, String... arguments) {
+    var err = new ByteArrayOutputStream();
+    int exit =
+        new Cli(
+                Map.of("MUSTER_URL", url(), "MUSTER_NAMESPACE", namespace),
+                new PrintStream(out, true, UTF_8),
+                new PrintStream(err, true, UTF_8),
+                true,
+                null)
+            .execute(arguments);
+    return new Run(exit, out.toString(UTF_8), err.toString(UTF_8));
+  }
+
+  private Run exits(int code, String... arguments) {
+    Run run = run(new ByteArrayOutputStream(), arguments);
+    assertEquals(code, run.exit, run::toString);
+    return run;
+  }
+
+  private Run ok(String... arguments) {
+    return exits(0, arguments);
+  }
+
+  private CompletableFuture<Run> background(ByteArrayOutputStream out, String... arguments) {
+    return CompletableFuture.supplyAsync(
+        () -> run(out, arguments), task -> new Thread(task).start());
+  }
+
+  private String file(String name, String content) throws IOException {
+    Files.createDirectories(directory.resolve(name).getParent());
+    return Files.writeString(directory.resolve(name), content).toString();
+  }
+
+  private static void assertContains(String expected, String actual) {
+    assertTrue(actual.contains(expected), actual);
+  }
+
+  @Test
+  void publishesComparesAndRollsBack() throws IOException {
+    String item = "web/ä b+c?#;.yaml";
+    String first = file("1", "pool: 1\n");
+    ok("config", "put", item, first, "--if-revision", "0");
+    ok("config", "put", item, file("2", "pool: 2\n"), "-m", "more & faster");
+    assertContains(
+        "revision-conflict",
+        exits(1, "config", "put", item, first, "--if-revision", "0", "--json").err);
+    assertContains("-pool: 2\n+pool: 1", exits(3, "config", "diff", item, first).out);
+    assertContains("-pool: 1\n+pool: 2", exits(3, "config", "diff", item).out);
+    assertContains("more & faster", ok("config", "history", item).out);
+    ok("config", "rollback", item, "1");
+    assertEquals("", ok("config", "diff", item, first).out);
+    assertEquals("pool: 1\n", ok("config", "get", item).out);
+    assertEquals(
+        "pool: 2\n",
+        ok("--json", "config", "get", item, "--release", "2").json().get("content").asText());
+    assertContains(item, ok("config", "list", "web/").out);
+    ok("config", "delete", item);
+    assertEquals("[]\n", ok("config", "list", "--json").out);
+  }
+
+  @Test
+  void diffsDoNotSendEscapeSequences() throws IOException {
+    ok("config", "put", "a.txt", file("1", "\u001b[2J\n"));
+    assertContains("-?[2J", exits(3, "config", "diff", "a.txt", file("2", "x\n")).out);
+  }
+
+  @Test
+  void watchWaitsForCreationAndChanges() throws IOException {
+    var out = new ByteArrayOutputStream();
+    var watch = background(out, "config", "watch", "a.txt", "--count", "2", "--json");
+    Http.await("absent", () -> out.size() > 0);
+    ok("config", "put", "a.txt", file("1", "one"));
+    Http.await("created", () -> out.toString(UTF_8).contains("one"));
+    ok("config", "put", "a.txt", file("2", "two"));
+    assertContains("two", watch.join().out.lines().toList().get(2));
+  }
+
+  @Test
+  void applyValidatesPreviewsAndPrunes() throws IOException {
+    String folder = directory.toString();
+    assertContains("has no files", exits(1, "apply", folder, "--prune").err);
+    ok("config", "put", "old.txt", file(".git/config", "x"));
+    file("web/a.yaml", "a: 1\n");
+    file("web/b.json", "{");
+    assertContains("web/b.json", exits(1, "apply", folder).err);
+    file("web/b.json", "{}");
+    Run preview = ok("apply", folder, "--dry-run", "--prune");
+    assertContains("+a: 1", preview.out);
+    assertContains("2 created, 0 replaced, 1 deleted", preview.out);
+    assertContains("[" + "#".repeat(30) + "]", preview.err);
+    assertEquals(
+        List.of("old.txt"), ok("config", "list", "--json").json().findValuesAsText("name"));
+    ok("apply", folder, "--prune");
+    assertEquals(
+        List.of("web/a.yaml", "web/b.json"),
+        ok("config", "list", "--json").json().findValuesAsText("name"));
+  }
+
+  @Test
+  void drainReportsSubscribersThatHaveNotConfirmed() throws IOException {
+    given()
+        .contentType("application/json")
+        .body(Map.of("address", "10.0.0.1", "port", 80))
+        .put(api("/services/cart/instances/c1"))
+        .then()
+        .statusCode(201);
+    assertContains("cart", ok("services").out);
+    given()
+        .header("Muster-Client", "slow-client")
+        .get(api("/services/cart/instances"))
+        .then()
+        .statusCode(200);
+    assertContains("slow-client", exits(3, "drain", "cart", "c1", "--wait", "0").out);
+    assertTrue(ok("services", "cart", "--json").json().at("/0/draining").asBoolean());
+    ok("drain", "cart", "c1", "--cancel");
+    assertFalse(ok("services", "cart", "--json").json().at("/0/draining").asBoolean());
+  }
+
+  @Test
+  void lockExcludesOthersAndStopsItsCommandWhenLost() throws IOException {
+    Path pid = directory.resolve("pid");
+    var holder =
+        background(
+            new ByteArrayOutputStream(),
+            "lock",
+            "job",
+            "--",
+            "sh",
+            "-c",
+            "echo $$ > \"$0\"; exec sleep 60",
+            pid.toString());
+    Http.await("the command runs", () -> pid.toFile().length() > 0);
+    exits(3, "lock", "job", "--wait", "0", "--", "true");
+    JsonNode lock = Api.JSON.readTree(given().get(api("/locks/job")).asString());
+    given()
+        .delete(api("/locks/job/claims/" + lock.findValue("session").asText() + "?force=true"))
+        .then()
+        .statusCode(200);
+    assertContains("Lost lock", holder.join().err);
+    assertTrue(ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).isEmpty());
+    exits(
+        7,
+        "lock",
+        "job",
+        "--",
+        "sh",
+        "-c",
+        "[ $MUSTER_FENCING_TOKEN -gt " + lock.findValue("token") + " ] && exit 7");
+    ok("lock", "job", "--wait", "0", "--", "true");
+  }
+
+  @Test
+  void failsOverAndExplainsBadInput() throws IOException {
+    try (Socket bound = new Socket()) {
+      bound.bind(new InetSocketAddress("127.0.0.1", 0));
+      String down = "http://127.0.0.1:" + bound.getLocalPort();
+      assertContains("Leader", ok("cluster", "--url", down + "," + url()).out);
+      assertContains("Cannot connect", exits(1, "cluster", "--url", down).err);
+    }
+    assertContains("not a server URL", exits(1, "cluster", "--url", "localhost").err);
+    assertContains("No such file", exits(1, "config", "put", "a", "missing.yaml").err);
+    assertContains("ITEM", exits(2, "config", "get").err);
+    assertContains("rollback", ok("completion").out);
+  }
+
+  @Test
+  void doctorFindsEachFault() throws IOException {
+    JsonNode broken =
+        Api.JSON.readTree(
+            """
+    {"ready": false, "failuresTolerated": 0, "dataBytes": 9, "dataBudgetBytes": 10, "silentNodes": ["n3"], "nodes": [
+      {"name": "n1", "version": "1", "diskFreeBytes": 5, "digest": {"applied": 7, "sha256": "a"}},
+      {"name": "n2", "version": "2", "lag": 20000, "digest": {"applied": 7, "sha256": "b"}}]}
+    """);
+    assertEquals(
+        List.of("fail", "fail", "warn", "warn", "warn", "fail", "fail", "warn"),
+        DoctorCommand.diagnose(broken, broken).findValuesAsText("status"));
+  }
+}
