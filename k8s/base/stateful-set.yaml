@@ -119,7 +119,7 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          # Three quarters are heap, which must hold the data three times over: see the budget in docs/configuration.md.
+          # Three quarters are heap, which limits the data: see "Memory" in docs/operations.md.
           resources:
             requests:
               cpu: 500m

@@ -52,11 +52,11 @@ spec:
           annotations:
             summary: "The p99 fsync latency on {{ $labels.instance }} exceeds 100 ms."
         - alert: MusterDataNearLimit
-          expr: max by (namespace, job) (muster_tree_bytes / muster_tree_budget_bytes) > 0.8
+          expr: max by (namespace, job) (muster_tree_bytes / muster_tree_capacity_bytes) > 0.8
           for: 10m
           labels: {severity: warning}
           annotations:
-            summary: "The data uses over 80% of its budget. Delete data, or raise the budget and the heap."
+            summary: "The data uses over 80% of the capacity. Delete data, or raise the budget and the heap."
         - alert: MusterRateLimited
           expr: rate(muster_requests_limited_total[5m]) > 0
           for: 15m

@@ -12,7 +12,7 @@ const HIGH = 0.8;
 export function Budget({ status }: { status: ClusterStatus }) {
   const [setting, setSetting] = useState(false);
   const settings = useSettings();
-  const used = status.dataBytes / status.dataBudgetBytes;
+  const used = status.dataBytes / status.dataCapacityBytes;
   return (
     <section>
       <div className="cluster-title">
@@ -37,9 +37,13 @@ export function Budget({ status }: { status: ClusterStatus }) {
         {...(used > HIGH && { variant: ProgressVariant.warning })}
       />
       <p className="muster-subtle">
-        {bytes(status.dataBytes)} of {bytes(status.dataBudgetBytes)} used. When the budget is
-        exhausted, new data is rejected. Deletes still succeed.
+        {bytes(status.dataBytes)} of {bytes(status.dataCapacityBytes)} used. At the limit, new data is rejected. Deletes still succeed.
       </p>
+      {status.dataCapacityBytes < status.dataBudgetBytes && (
+        <p className="muster-subtle">
+          The smallest heap in the cluster cannot hold the budget of {bytes(status.dataBudgetBytes)}.
+        </p>
+      )}
       {setting && settings.data && (
         <SetBudget status={status} settings={settings.data} onClose={() => setSetting(false)} />
       )}

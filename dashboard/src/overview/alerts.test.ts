@@ -19,6 +19,7 @@ function cluster(away: readonly string[] = [], changes: Partial<ClusterStatus> =
     sessions: 0,
     dataBytes: 10,
     dataBudgetBytes: 100,
+    dataCapacityBytes: 100,
     quorum: 3,
     failuresTolerated: Math.max(0, 2 - away.length),
     members: ["n1", "n2", "n3", "n4", "n5"].map((name) => ({

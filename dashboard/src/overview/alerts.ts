@@ -153,12 +153,12 @@ function ofLag(cluster: ClusterStatus): Alert[] {
 
 function ofSpace(cluster: ClusterStatus): Alert[] {
   const alerts: Alert[] = [];
-  const used = cluster.dataBytes / cluster.dataBudgetBytes;
+  const used = cluster.dataBytes / cluster.dataCapacityBytes;
   if (used > BUDGET_HIGH) {
     alerts.push({
       severity: used > BUDGET_FULL ? "danger" : "warning",
       title: `${Math.floor(used * 100)}% of the data budget is used`,
-      next: "New data is rejected at 100%. Delete unused data or raise the budget.",
+      next: "New data is rejected at 100%. Delete unused data, or raise the budget and the heap.",
       link: { name: "Data budget", to: "/cluster" },
     });
   }

@@ -25,7 +25,7 @@ tests:
         values: 0x10 90x60
       - series: 'muster_backup_failures_total{job="muster"}'
         values: 0x10 1x60
-      - series: 'muster_tree_budget_bytes{job="muster"}'
+      - series: 'muster_tree_capacity_bytes{job="muster"}'
         values: 100x70
       - series: 'muster_zones_protected{job="muster"}'
         values: 0x70

@@ -9,6 +9,7 @@ import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Rewrapping;
 import dev.muster.config.secret.Secrets;
 import dev.muster.coordination.sync.Successions;
+import dev.muster.core.Limits;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.Leases;
 import dev.muster.discovery.Verdicts;
@@ -20,6 +21,7 @@ import dev.muster.duty.SessionExpiry;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.LedgerListener;
 import dev.muster.ledger.Peers;
+import dev.muster.memory.Heap;
 import dev.muster.observe.LeaseMeters;
 import dev.muster.raft.DataDirectory;
 import dev.muster.raft.RaftConfig;
@@ -117,6 +119,14 @@ class LedgerProducer {
           new IllegalArgumentException(
               "muster.zookeeper.container-grace must not be negative, but is " + containerGrace));
     }
+    long capacityBytes = config.data().capacityBytes().orElse(Heap.DATA_BYTES);
+    if (capacityBytes < Limits.DATA_BUDGET_BYTES_MIN
+        || capacityBytes > Runtime.getRuntime().maxMemory()) {
+      throw StartFailures.wrongConfiguration(
+          new IllegalArgumentException(
+              "muster.data.capacity-bytes must be between 1 MiB and the heap size, but is "
+                  + capacityBytes));
+    }
     Exposure.of(ConfigProvider.getConfig(), config); // before it takes part in anything
     Exposure.ofMembers(raft, config);
     FreePorts.checkHttp(ConfigProvider.getConfig());
@@ -135,7 +145,8 @@ class LedgerProducer {
                   LogOptions.defaults().withFsyncListener(listener::forced),
                   config.request().timeout(),
                   listener,
-                  new ProcessHalt()),
+                  new ProcessHalt(),
+                  capacityBytes),
               containerGrace,
               masterKeys,
               journal::get);

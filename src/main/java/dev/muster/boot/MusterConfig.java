@@ -57,6 +57,9 @@ public interface MusterConfig {
     /** A snapshot is taken, and the log shortened, after about this many bytes of log. */
     @WithDefault("67108864")
     long snapshotLogBytes();
+
+    /** Overrides the data capacity that this node derives from its heap. */
+    Optional<Long> capacityBytes();
   }
 
   /** Who belongs together. */

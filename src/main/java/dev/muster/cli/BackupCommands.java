@@ -1,34 +1,54 @@
 package dev.muster.cli;
 
+import dev.muster.backup.Backup;
+import dev.muster.backup.BackupFiles;
+import dev.muster.backup.BackupFormat;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.ScopeType;
-import picocli.CommandLine;
-import java.nio.file.Path;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.ConnectException;
-import java.io.FilterInputStream;
-import java.io.PrintWriter;
-import java.io.PrintStream;
-import java.util.concurrent.Callable;
-import java.security.cert.Certificate;
-@Command(name = "backup", description = "Save and verify backups.") record BackupCommands(Connection connection, Terminal terminal) {
-@Command(description = "Download a backup of the whole cluster and check its checksum.") void save(@Parameters(paramLabel = "FILE") Path file,
-@Option(names = "--local", description = "Work without a quorum. May miss acknowledged writes.") boolean local) throws IOException {
-var response = connection.open().send(new Request("GET", "cluster", "backup").param("consistency", local ? "local" : null));
-try (InputStream download = terminal.withProgress("Downloading", -1, response.body())) { BackupFiles.save(file, download::transferTo); }
-long revision = response.headers().firstValueAsLong("Muster-Revision").orElseThrow();
-terminal.result(Api.JSON.createObjectNode().put("file", file.toString()).put("revision", revision), "Saved revision " + revision + " to " + file + "."); }
 
-@Command(description = "Check a backup offline and show what it contains.") void verify(@Parameters(paramLabel = "FILE") Path file) throws IOException { Backup.Summary summary = read(file, terminal).summary();
-terminal.result(Api.JSON.valueToTree(summary), "%s is intact: revision %d, taken at %s, namespaces %s.".formatted(file, summary.revision(), summary.createdAt(), summary.namespaces())); }
+@Command(name = "backup", description = "Save and verify backups.")
+record BackupCommands(Connection connection, Terminal terminal) {
+  @Command(description = "Download a backup of the whole cluster and check its checksum.")
+  void save(
+      @Parameters(paramLabel = "FILE") Path file,
+      @Option(
+              names = "--local",
+              description = "Work without a quorum. May miss acknowledged writes.")
+          boolean local)
+      throws IOException {
+    var response =
+        connection
+            .open()
+            .send(
+                new Request("GET", "cluster", "backup")
+                    .param("consistency", local ? "local" : null));
+    try (InputStream download = terminal.withProgress("Downloading", -1, response.body())) {
+      BackupFiles.save(file, download::transferTo);
+    }
+    long revision = response.headers().firstValueAsLong("Muster-Revision").orElseThrow();
+    terminal.result(
+        Api.JSON.createObjectNode().put("file", file.toString()).put("revision", revision),
+        "Saved revision " + revision + " to " + file + ".");
+  }
 
-static Backup read(Path file, Terminal terminal) throws IOException { try (InputStream content = terminal.withProgress("Verifying", Files.size(file), Files.newInputStream(file))) { return BackupFormat.read(content); } } }
+  @Command(description = "Check a backup offline and show what it contains.")
+  void verify(@Parameters(paramLabel = "FILE") Path file) throws IOException {
+    Backup.Summary summary = read(file, terminal).summary();
+    terminal.result(
+        Api.JSON.valueToTree(summary),
+        "%s is intact: revision %d, taken at %s, namespaces %s."
+            .formatted(file, summary.revision(), summary.createdAt(), summary.namespaces()));
+  }
+
+  static Backup read(Path file, Terminal terminal) throws IOException {
+    try (InputStream content =
+        terminal.withProgress("Verifying", Files.size(file), Files.newInputStream(file))) {
+      return BackupFormat.read(content);
+    }
+  }
+}

@@ -58,7 +58,9 @@ public final class Cli {
             .addSubcommand(new DrainCommand(connection, terminal))
             .addSubcommand(new LockCommand(connection, terminal))
             .addSubcommand(new ClusterCommand(connection, terminal))
-            .addSubcommand(new BackupCommands(connection, terminal)).addSubcommand(new RestoreCommands(connection, terminal)).addSubcommand(new DoctorCommand(connection, terminal))
+            .addSubcommand(new BackupCommands(connection, terminal))
+            .addSubcommand(new RestoreCommands(connection, terminal))
+            .addSubcommand(new DoctorCommand(connection, terminal))
             .setExpandAtFiles(false)
             .setUsageHelpWidth(100)
             .setOut(new PrintWriter(out, true, StandardCharsets.UTF_8))
@@ -97,7 +99,8 @@ public final class Cli {
     if (failure instanceof CliException known) {
       return known;
     }
-    if (failure instanceof UncheckedIOException && failure.getCause() != null) { return describe(failure.getCause());
+    if (failure instanceof UncheckedIOException && failure.getCause() != null) {
+      return describe(failure.getCause());
     }
     String kind =
         failure instanceof NoSuchFileException

@@ -86,9 +86,13 @@ record DoctorCommand(Connection connection, Terminal terminal) implements Callab
     add(
         checks,
         "data",
-        cluster.path("dataBytes").asDouble() < 0.8 * cluster.path("dataBudgetBytes").asDouble(),
+        cluster.path("dataBytes").asDouble()
+            < 0.8
+                * cluster
+                    .path("dataCapacityBytes")
+                    .asDouble(cluster.path("dataBudgetBytes").asDouble()),
         "warn",
-        "Over 80% of the data budget is used. Delete data, or raise the budget and the heap.");
+        "Over 80% of the data capacity is used. Delete data, or raise the budget and the heap.");
     return checks;
   }
 

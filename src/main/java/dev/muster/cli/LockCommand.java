@@ -8,6 +8,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -37,7 +38,9 @@ final class LockCommand implements Callable<Integer> {
   int ttlSeconds = 15;
 
   private final Connection connection;
-  private final Terminal terminal; private @Nullable Process child; private boolean finished;
+  private final Terminal terminal;
+  private @Nullable Process child;
+  private boolean finished;
 
   LockCommand(Connection connection, Terminal terminal) {
     this.connection = connection;
@@ -50,11 +53,19 @@ final class LockCommand implements Callable<Integer> {
       throw new CliException("Name a single lock, without commas.");
     }
     LockLease lease = new LockLease(connection, lock, Duration.ofSeconds(ttlSeconds));
-Runtime.getRuntime().addShutdownHook(new Thread(() -> finish(lease)));
-try { if (lease.acquire(waitSeconds)) { return run(lease); }
-terminal.note("Lock '" + lock + "' is held by another session."); return Cli.UNMET; } finally { finish(lease); } }
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> finish(lease)));
+    try {
+      if (lease.acquire(waitSeconds)) {
+        return run(lease);
+      }
+      terminal.note("Lock '" + lock + "' is held by another session.");
+      return Cli.UNMET;
+    } finally {
+      finish(lease);
+    }
+  }
 
-private int run(LockLease lease) throws IOException, InterruptedException {
+  private int run(LockLease lease) throws IOException, InterruptedException {
     if (!lease.isValid()) {
       throw new CliException(
           "Cannot confirm lock '"
@@ -66,21 +77,34 @@ private int run(LockLease lease) throws IOException, InterruptedException {
     Process process = start(builder);
     while (!process.waitFor(100, TimeUnit.MILLISECONDS)) {
       if (!lease.isValid()) {
-        
+
         throw new CliException("Lost lock '" + lock + "'. The command was stopped.");
       }
     }
     return process.exitValue();
   }
 
-  private synchronized Process start(ProcessBuilder builder) throws IOException { if (finished) { throw new CliException("Interrupted."); } child = builder.start(); return child; }
+  private synchronized Process start(ProcessBuilder builder) throws IOException {
+    if (finished) {
+      throw new CliException("Interrupted.");
+    }
+    child = builder.start();
+    return child;
+  }
 
-/** Stops the command before it releases the lock. Also runs on Ctrl-C and SIGTERM. */
-private synchronized void finish(LockLease lease) { if (finished) { return; } finished = true;
-if (child != null && child.isAlive()) { stop(Stream.concat(Stream.of(child.toHandle()), child.descendants()).toList()); }
-lease.close(); }
+  /** Stops the command before it releases the lock. Also runs on Ctrl-C and SIGTERM. */
+  private synchronized void finish(LockLease lease) {
+    if (finished) {
+      return;
+    }
+    finished = true;
+    if (child != null && child.isAlive()) {
+      stop(Stream.concat(Stream.of(child.toHandle()), child.descendants()).toList());
+    }
+    lease.close();
+  }
 
-/** Sends SIGTERM, and SIGKILL in time for the lease's safety margin. */
+  /** Sends SIGTERM, and SIGKILL in time for the lease's safety margin. */
   private void stop(List<ProcessHandle> processes) {
     processes.forEach(ProcessHandle::destroy);
     CompletableFuture.allOf(

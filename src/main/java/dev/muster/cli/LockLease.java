@@ -11,7 +11,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** A session that holds one lock and renews itself in the background. */
-final class LockLease  {
+final class LockLease {
   private final Api api;
   private final Connection connection;
   private final String lock;

@@ -1,41 +1,75 @@
 package dev.muster.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.backup.BackupFormat;
+import dev.muster.backup.ClusterRestore;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.ScopeType;
-import picocli.CommandLine;
-import java.nio.file.Path;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.ConnectException;
-import java.io.FilterInputStream;
-import java.io.PrintWriter;
-import java.io.PrintStream;
-import java.util.concurrent.Callable;
-import java.security.cert.Certificate;
-@Command(name = "restore", description = "Restore a cluster or a namespace from a backup.") record RestoreCommands(Connection connection, Terminal terminal) {
-@Command(description = "Create a stopped node's data from a backup. See docs/backup.md.") void cluster(@Parameters(paramLabel = "FILE") Path file,
-@Option(names = "--data-dir", paramLabel = "DIR", required = true) Path directory) throws IOException, InterruptedException {
-long revision = ClusterRestore.restore(BackupCommands.read(file, terminal), directory);
-terminal.result(Api.JSON.createObjectNode().put("revision", revision), "Restored " + directory + ". Revisions continue from " + revision + "."); }
 
-@Command(description = "Restore a namespace's items. Shows the differences first.") int namespace(@Parameters(paramLabel = "NAME") String name, @Parameters(paramLabel = "FILE") Path file,
-@Option(names = "--prefix", defaultValue = "", description = "Restore only the items with this prefix.") String prefix,
-@Option(names = "--prune", description = "Delete items that the backup does not have.") boolean prune,
-@Option(names = "--dry-run", description = "Only show the differences.") boolean dryRun,
-@Option(names = "--yes", description = "Do not ask for confirmation.") boolean yes, @Mixin Attribution attribution) throws IOException {
-var part = new ByteArrayOutputStream(); BackupFormat.write(BackupCommands.read(file, terminal).extract(name, prefix), part);
-Supplier<Request> request = () -> attribution.on(new Request("POST", "namespaces", name, "restore")).param("prefix", prefix).param("mode", prune ? "mirror" : "merge").timeout(Duration.ofMinutes(10)).body(BodyPublishers.ofByteArray(part.toByteArray()));
-Api api = connection.open(); var preview = api.send(request.get().param("dryRun", true).param("diff", true)); print(Api.json(preview));
-if (dryRun) { return 0; }
-if (!yes && !terminal.confirm("Apply these changes?")) { terminal.note("Nothing was changed. Use --yes to apply without a prompt."); return Cli.UNMET; }
-print(api.json(request.get().header("If-Match", preview.headers().firstValue("ETag").orElseThrow()))); return 0; }
+@Command(name = "restore", description = "Restore a cluster or a namespace from a backup.")
+record RestoreCommands(Connection connection, Terminal terminal) {
+  @Command(description = "Create a stopped node's data from a backup. See docs/backup.md.")
+  void cluster(
+      @Parameters(paramLabel = "FILE") Path file,
+      @Option(names = "--data-dir", paramLabel = "DIR", required = true) Path directory)
+      throws IOException, InterruptedException {
+    long revision = ClusterRestore.restore(BackupCommands.read(file, terminal), directory);
+    terminal.result(
+        Api.JSON.createObjectNode().put("revision", revision),
+        "Restored " + directory + ". Revisions continue from " + revision + ".");
+  }
 
-private void print(JsonNode result) { terminal.result(result, ApplyCommand.summary(result)); terminal.problems(result); } }
+  @Command(description = "Restore a namespace's items. Shows the differences first.")
+  int namespace(
+      @Parameters(paramLabel = "NAME") String name,
+      @Parameters(paramLabel = "FILE") Path file,
+      @Option(
+              names = "--prefix",
+              defaultValue = "",
+              description = "Restore only the items with this prefix.")
+          String prefix,
+      @Option(names = "--prune", description = "Delete items that the backup does not have.")
+          boolean prune,
+      @Option(names = "--dry-run", description = "Only show the differences.") boolean dryRun,
+      @Option(names = "--yes", description = "Do not ask for confirmation.") boolean yes,
+      @Mixin Attribution attribution)
+      throws IOException {
+    var part = new ByteArrayOutputStream();
+    BackupFormat.write(BackupCommands.read(file, terminal).extract(name, prefix), part);
+    Supplier<Request> request =
+        () ->
+            attribution
+                .on(new Request("POST", "namespaces", name, "restore"))
+                .param("prefix", prefix)
+                .param("mode", prune ? "mirror" : "merge")
+                .timeout(Duration.ofMinutes(10))
+                .body(BodyPublishers.ofByteArray(part.toByteArray()));
+    Api api = connection.open();
+    var preview = api.send(request.get().param("dryRun", true).param("diff", true));
+    print(Api.json(preview));
+    if (dryRun) {
+      return 0;
+    }
+    if (!yes && !terminal.confirm("Apply these changes?")) {
+      terminal.note("Nothing was changed. Use --yes to apply without a prompt.");
+      return Cli.UNMET;
+    }
+    print(
+        api.json(
+            request.get().header("If-Match", preview.headers().firstValue("ETag").orElseThrow())));
+    return 0;
+  }
+
+  private void print(JsonNode result) {
+    terminal.result(result, ApplyCommand.summary(result));
+    terminal.problems(result);
+  }
+}

@@ -54,9 +54,13 @@ final class Terminal {
   }
 
   /** Asks a yes-or-no question. Without a terminal, the answer is no. */
-boolean confirm(String question) { var console = interactive ? System.console() : null; return console != null && String.valueOf(console.readLine("%s [y/N] ", question)).matches("(?i)y(es)?"); }
+  boolean confirm(String question) {
+    var console = interactive ? System.console() : null;
+    return console != null
+        && String.valueOf(console.readLine("%s [y/N] ", question)).matches("(?i)y(es)?");
+  }
 
-void error(CliException failure) {
+  void error(CliException failure) {
     if (json) {
       err.println(failure.problem());
       return;

@@ -69,6 +69,11 @@ public interface Ledger {
   /** How the cluster does, from what this node knows. */
   ClusterStatus status();
 
+  /** Returns how large the tree may grow: the data budget, or less if a member has a small heap. */
+  default long capacityBytes() {
+    return local().settings().dataBudgetBytes();
+  }
+
   /** The disk that holds this node's data; absent if none does. */
   default @Nullable Disk disk() {
     return null;

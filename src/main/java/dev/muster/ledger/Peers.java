@@ -45,7 +45,9 @@ public interface Peers {
     NODES(20),
 
     /** What was tried on a node: its audit trail. */
-    AUDIT(21);
+    AUDIT(21),
+    /** How much data a node's heap can hold. */
+    CAPACITY(22);
 
     private final int number;
 

@@ -47,6 +47,12 @@ public class LedgerMeters {
     gauge(
         registry,
         ledger,
+        "muster.tree.capacity.bytes",
+        "The data budget, limited by the smallest member's heap",
+        Ledger::capacityBytes);
+    gauge(
+        registry,
+        ledger,
         "muster.clock.behind.seconds",
         "Lag of this node's clock behind the latest timestamp in the log",
         l -> Math.max(0, l.local().timeMillis() - System.currentTimeMillis()) / 1_000.0);

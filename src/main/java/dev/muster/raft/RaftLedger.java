@@ -10,6 +10,7 @@ import dev.muster.ledger.Ledger;
 import dev.muster.ledger.LedgerListener;
 import dev.muster.ledger.LiveState;
 import dev.muster.ledger.Peers;
+import dev.muster.memory.Heap;
 import dev.muster.raft.log.DirectoryLock;
 import dev.muster.raft.log.LogOptions;
 import dev.muster.raft.proposals.Proposals;
@@ -59,6 +60,8 @@ public final class RaftLedger implements Ledger, AutoCloseable {
   private final Watchdog watchdog;
   private final ClockCheck clocks;
   private final Stack stack;
+  private final MemberCapacities capacities;
+  private final HeapAdmission admission;
 
   /** Who leads, and in which term. */
   private record Leadership(RaftListener.@Nullable Leader leader, long term) {}
@@ -78,6 +81,18 @@ public final class RaftLedger implements Ledger, AutoCloseable {
   public static RaftLedger start(
       RaftConfig config, LogOptions log, Duration timeout, LedgerListener listener, Halt halt)
       throws Exception {
+    return start(config, log, timeout, listener, halt, Heap.DATA_BYTES);
+  }
+
+  /** Starts a node that reports the given data capacity instead of deriving it from its heap. */
+  public static RaftLedger start(
+      RaftConfig config,
+      LogOptions log,
+      Duration timeout,
+      LedgerListener listener,
+      Halt halt,
+      long capacityBytes)
+      throws Exception {
     java.nio.file.Path directory = config.directory().toAbsolutePath();
     Files.createDirectories(directory.getParent());
     // Before anything in the directory is looked at, or the directory is moved aside.
@@ -86,7 +101,7 @@ public final class RaftLedger implements Ledger, AutoCloseable {
             directory.resolveSibling(directory.getFileName() + ".lock"), directory);
     RaftLedger ledger;
     try {
-      ledger = new RaftLedger(config, log, timeout, listener, halt, lock);
+      ledger = new RaftLedger(config, log, timeout, listener, halt, lock, capacityBytes);
     } catch (Exception failed) {
       lock.close();
       throw failed;
@@ -106,7 +121,8 @@ public final class RaftLedger implements Ledger, AutoCloseable {
       Duration timeout,
       LedgerListener listener,
       Halt halt,
-      DirectoryLock lock)
+      DirectoryLock lock,
+      long capacityBytes)
       throws Exception {
     this.config = config;
     this.lock = lock;
@@ -140,6 +156,8 @@ public final class RaftLedger implements Ledger, AutoCloseable {
     this.checkpoints =
         new Checkpoints(
             divergence, peers, () -> stack.status().inTouch().values(), Stack::raftIdOf);
+    this.capacities = new MemberCapacities(peers, capacityBytes);
+    this.admission = new HeapAdmission(this, capacities::smallestBytes);
     this.watchdog = new Watchdog(stack::progress, keepingEvidence);
     this.clocks = new ClockCheck(config.raftId(), () -> live.local().timeMillis());
   }
@@ -154,6 +172,7 @@ public final class RaftLedger implements Ledger, AutoCloseable {
     timers.every(TIMEOUTS_EVERY, "muster-timeouts", proposals::tick);
     timers.every(LOOK_UP_EVERY, "muster-member-lookup", stack::lookForMembers);
     timers.every(LOOK_EVERY, "muster-watchdog", watchdog::look);
+    timers.every(LOOK_EVERY, "muster-capacities", capacities::refresh);
     timers.every(LOOK_EVERY, "muster-clocks", clocks::look);
     timers.every(LOOK_EVERY, "muster-checkpoints", checkpoints::exchange);
   }
@@ -162,7 +181,12 @@ public final class RaftLedger implements Ledger, AutoCloseable {
 
   @Override
   public CompletableFuture<Applied> carryOut(Command command) {
-    return proposals.submit(command);
+    return admission.admit(command, proposals::submit);
+  }
+
+  @Override
+  public long capacityBytes() {
+    return Math.min(Ledger.super.capacityBytes(), capacities.smallestBytes());
   }
 
   @Override

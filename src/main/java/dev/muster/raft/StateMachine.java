@@ -10,9 +10,12 @@ import dev.muster.ledger.LiveState;
 import dev.muster.raft.proposals.Proposals;
 import java.io.IOException;
 import java.io.InputStream;
+import org.jboss.logging.Logger;
 
 /** Stands between Raft's bytes and the core. Called by one thread only: Raft's. */
 final class StateMachine implements ReplicatedMachine {
+  private static final Logger LOG = Logger.getLogger(StateMachine.class);
+
   private final LiveState live;
   private final Proposals proposals;
   private final DivergenceGuard divergence;
@@ -57,6 +60,9 @@ final class StateMachine implements ReplicatedMachine {
               + ", but contains entry "
               + state.applied()
               + ".");
+    }
+    if (live.local().applied() > 0) {
+      LOG.infof("Installed the leader's snapshot at revision %d", state.revision());
     }
     live.restore(state);
     divergence.restored();

@@ -2,6 +2,7 @@ package dev.muster.watch;
 
 import dev.muster.core.Event;
 import dev.muster.core.Path;
+import dev.muster.memory.Heap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -58,7 +59,12 @@ public final class EventLog implements AutoCloseable {
    * @param executor completes the futures; must take every task until this log is closed
    */
   public EventLog(Executor executor) {
-    this(EVENTS_MAX, BYTES_MAX, BATCH_EVENTS_MAX, WAITERS_MAX, executor);
+    this(
+        EVENTS_MAX,
+        Math.min(BYTES_MAX, Heap.WATCH_HISTORY_BYTES),
+        BATCH_EVENTS_MAX,
+        WAITERS_MAX,
+        executor);
   }
 
   /**

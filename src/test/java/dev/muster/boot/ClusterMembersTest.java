@@ -161,6 +161,11 @@ class ClusterMembersTest {
     public Data data() {
       return new Data() {
         @Override
+        public Optional<Long> capacityBytes() {
+          return Optional.empty();
+        }
+
+        @Override
         public Path dir() {
           return Path.of("somewhere");
         }

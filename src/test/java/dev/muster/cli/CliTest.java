@@ -13,6 +13,7 @@ import io.restassured.RestAssured;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -207,7 +208,7 @@ class CliTest {
   @Test
   void failsOverAndExplainsBadInput() throws IOException {
     try (Socket bound = new Socket()) {
-      bound.bind(new InetSocketAddress("127.0.0.1", 0));
+      bound.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       String down = "http://127.0.0.1:" + bound.getLocalPort();
       assertContains("Leader", ok("cluster", "--url", down + "," + url()).out);
       assertContains("Cannot connect", exits(1, "cluster", "--url", down).err);

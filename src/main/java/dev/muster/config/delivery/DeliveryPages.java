@@ -19,6 +19,7 @@ import dev.muster.core.Limits;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
+import dev.muster.memory.Heap;
 import dev.muster.namespace.NamespaceNodes;
 import dev.muster.namespace.Segments;
 import java.util.ArrayList;
@@ -87,7 +88,10 @@ final class DeliveryPages {
   private static List<DeliveryRecord> withinShare(State state, List<DeliveryRecord> words) {
     Node all = state.tree().find(Deliveries.ALL);
     long bytes = all == null ? 0 : all.subtreeBytes();
-    long quarter = state.settings().dataBudgetBytes() / ConfigLimits.DELIVERIES_SHARE / 4;
+    long quarter =
+        Math.min(state.settings().dataBudgetBytes(), Heap.DATA_BYTES)
+            / ConfigLimits.DELIVERIES_SHARE
+            / 4;
     return words.stream().filter(word -> bytes < quarter * quarters(word.result())).toList();
   }
 

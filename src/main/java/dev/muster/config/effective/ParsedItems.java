@@ -7,6 +7,7 @@ import dev.muster.core.Bytes;
 import dev.muster.core.Node;
 import dev.muster.format.Format;
 import dev.muster.format.parse.Document;
+import dev.muster.memory.Heap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +57,7 @@ final class ParsedItems {
   private final Cache<Key, ParsedItem> cache =
       Caffeine.newBuilder()
           .executor(Runnable::run)
-          .maximumWeight(EffectiveLimits.PARSED_BYTES_MAX)
+          .maximumWeight(Math.min(EffectiveLimits.PARSED_BYTES_MAX, Heap.PARSED_CACHE_BYTES))
           .weigher(
               (Key key, ParsedItem item) -> (int) Math.max(WEIGHT_MIN, item.extent().keptBytes()))
           .build();

@@ -77,15 +77,18 @@ public record Document(Format format, String text, int index, Value root) {
 
   static List<Document> parseAll(Format format, SourceText source) {
     List<Value> roots =
-        switch (format) {
-          case PROPERTIES -> PropertiesReader.read(source);
-          case YAML -> YamlReader.read(source);
-          case JSON -> List.of(JsonReader.read(source));
-          case TOML -> List.of(TomlReader.read(source));
-          case XML -> List.of(XmlReader.read(source));
-          case HOCON -> List.of(HoconReader.read(source));
-          case TEXT, BINARY -> throw new IllegalArgumentException(format.toString());
-        };
+        ParseLimit.call(
+            source,
+            () ->
+                switch (format) {
+                  case PROPERTIES -> PropertiesReader.read(source);
+                  case YAML -> YamlReader.read(source);
+                  case JSON -> List.of(JsonReader.read(source));
+                  case TOML -> List.of(TomlReader.read(source));
+                  case XML -> List.of(XmlReader.read(source));
+                  case HOCON -> List.of(HoconReader.read(source));
+                  case TEXT, BINARY -> throw new IllegalArgumentException(format.toString());
+                });
     return IntStream.range(0, roots.size())
         .mapToObj(i -> new Document(format, source.text(), i, roots.get(i)))
         .toList();

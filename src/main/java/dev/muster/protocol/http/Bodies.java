@@ -147,6 +147,7 @@ public final class Bodies {
     HttpServerRequest request = context.request();
     Vertx vertx = context.vertx();
     Buffer body = Buffer.buffer();
+    BodyBudget budget = new BodyBudget();
     long timer =
         vertx.setTimer(
             timeoutMillis,
@@ -174,6 +175,10 @@ public final class Bodies {
             request.handler(ignored -> {});
             request.pause();
             emitter.fail(tooLarge(body.length() + (long) part.length(), bytesMax));
+          } else if (!budget.reserve(context, body.length() + (long) part.length())) {
+            vertx.cancelTimer(timer);
+            request.handler(null).endHandler(null).exceptionHandler(null);
+            emitter.fail(BodyBudget.exhausted());
           } else {
             body.appendBuffer(part);
           }
@@ -185,6 +190,9 @@ public final class Bodies {
           request.handler(null);
           request.endHandler(null);
           request.exceptionHandler(null);
+          if (request.headers().contains("Prefer")) {
+            budget.release(); // A long poll does not keep its body while it waits.
+          }
           emitter.complete(body.getBytes());
         });
     String expect = request.getHeader(HttpHeaderNames.EXPECT);

@@ -2,6 +2,7 @@ package dev.muster.protocol.http;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.muster.memory.Heap;
 import dev.muster.service.RequestLimits;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +12,7 @@ final class GzipCache {
       Caffeine.newBuilder()
           .executor(Runnable::run)
           .weakKeys()
-          .maximumWeight(RequestLimits.ENCODED_BYTES_MAX)
+          .maximumWeight(Math.min(RequestLimits.ENCODED_BYTES_MAX, Heap.RESPONSE_CACHE_BYTES))
           .weigher((byte[] plain, byte[] gzip) -> ResponseCache.ENTRY_OVERHEAD_BYTES + gzip.length)
           .build();
 

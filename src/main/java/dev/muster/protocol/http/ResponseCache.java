@@ -3,6 +3,7 @@ package dev.muster.protocol.http;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.core.Bytes;
+import dev.muster.memory.Heap;
 import dev.muster.service.RequestLimits;
 import jakarta.inject.Singleton;
 import java.lang.ref.WeakReference;
@@ -23,7 +24,7 @@ public class ResponseCache {
   private final Cache<String, Entry> entries =
       Caffeine.newBuilder()
           .executor(Runnable::run)
-          .maximumWeight(RequestLimits.ENCODED_BYTES_MAX)
+          .maximumWeight(Math.min(RequestLimits.ENCODED_BYTES_MAX, Heap.RESPONSE_CACHE_BYTES))
           .weigher(
               (String key, Entry entry) ->
                   ENTRY_OVERHEAD_BYTES + key.length() + entry.json.length())

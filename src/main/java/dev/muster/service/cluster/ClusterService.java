@@ -67,6 +67,8 @@ public class ClusterService {
       long sessions,
       long dataBytes,
       long dataBudgetBytes,
+      @Schema(description = "The data budget, limited by the smallest member's heap")
+          long dataCapacityBytes,
       @Schema(description = "The size of this node's data disk") @Nullable Long diskBytes,
       @Nullable Long diskFreeBytes,
       @Schema(description = "The number of members required for a quorum") long quorum,
@@ -168,6 +170,7 @@ public class ClusterService {
         state.sessions().size(),
         state.tree().root().subtreeBytes(),
         state.settings().dataBudgetBytes(),
+        ledger.capacityBytes(),
         disk == null ? null : disk.bytes(),
         disk == null ? null : disk.freeBytes(),
         raft.quorum(),

@@ -12,6 +12,7 @@ import dev.muster.config.transfer.Plan;
 import dev.muster.config.transfer.Transfers;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
+import dev.muster.memory.Heap;
 import dev.muster.namespace.NamespaceNodes;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
@@ -42,7 +43,7 @@ import java.util.stream.Collectors;
 public class TransferService {
   private final ConcurrencyLimit limit =
       new ConcurrencyLimit(
-          RequestLimits.TRANSFERS_AT_ONCE_MAX,
+          Math.min(RequestLimits.TRANSFERS_AT_ONCE_MAX, Heap.TRANSFERS),
           ErrorCode.TOO_MANY_TRANSFERS,
           "imports, exports and copies");
   private final Transfers transfers;

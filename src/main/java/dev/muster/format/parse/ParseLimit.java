@@ -1,0 +1,40 @@
+package dev.muster.format.parse;
+
+import dev.muster.format.SourceText;
+import dev.muster.memory.Heap;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+
+/** Bounds the memory of concurrent parsing. Large texts are parsed on workers, which wait here. */
+final class ParseLimit {
+  /** Shorter texts never wait, because event loops parse them. */
+  private static final int EXEMPT_CHARS = 32 << 10;
+
+  private static final Semaphore CHARS = new Semaphore(Heap.PARSING_CHARS, true);
+
+  private ParseLimit() {}
+
+  static void run(SourceText source, Runnable parse) {
+    var unused =
+        call(
+            source,
+            () -> {
+              parse.run();
+              return source;
+            });
+  }
+
+  static <T> T call(SourceText source, Supplier<T> parse) {
+    int length = source.text().length();
+    if (length <= EXEMPT_CHARS) {
+      return parse.get();
+    }
+    int permits = Math.min(length, Heap.PARSING_CHARS);
+    CHARS.acquireUninterruptibly(permits);
+    try {
+      return parse.get();
+    } finally {
+      CHARS.release(permits);
+    }
+  }
+}

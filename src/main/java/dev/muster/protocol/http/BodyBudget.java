@@ -1,0 +1,48 @@
+package dev.muster.protocol.http;
+
+import dev.muster.ledger.UnavailableException;
+import dev.muster.memory.Heap;
+import dev.muster.service.Errors;
+import dev.muster.service.ServiceException;
+import io.vertx.ext.web.RoutingContext;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Bounds the large request bodies that a node holds, from their arrival until their response. */
+final class BodyBudget {
+  /** Heartbeats, registrations and most items are smaller, and are never rejected. */
+  static final int EXEMPT_BYTES = 16 << 10;
+
+  private static final AtomicLong RESERVED = new AtomicLong();
+
+  private final AtomicLong held = new AtomicLong();
+
+  /** Grows this request's reservation. A single body is accepted whatever its size. */
+  boolean reserve(RoutingContext context, long bytes) {
+    long more = bytes - held.get();
+    if (bytes <= EXEMPT_BYTES || more <= 0) {
+      return true;
+    }
+    if (context.response().closed()) {
+      return false;
+    }
+    if (held.getAndAdd(more) == 0) {
+      context.addEndHandler(ended -> release());
+    }
+    if (RESERVED.addAndGet(more) <= Math.max(bytes, Heap.REQUEST_BODY_BYTES)) {
+      return true;
+    }
+    release();
+    return false;
+  }
+
+  void release() {
+    RESERVED.addAndGet(-held.getAndSet(0));
+  }
+
+  static ServiceException exhausted() {
+    return Errors.of(
+        new UnavailableException(
+            UnavailableException.Outcome.NOT_DONE,
+            "This node is handling too many large requests. Try again."));
+  }
+}

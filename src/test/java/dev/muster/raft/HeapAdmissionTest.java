@@ -1,0 +1,66 @@
+package dev.muster.raft;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.muster.core.Bytes;
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.core.Path;
+import dev.muster.core.Refusal;
+import dev.muster.core.Reply;
+import dev.muster.ledger.LocalLedger;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.pcollections.TreePMap;
+
+class HeapAdmissionTest {
+  private final LocalLedger ledger = new LocalLedger(() -> 1, Runnable::run);
+  private long capacity = 100_000;
+  private final HeapAdmission admission = new HeapAdmission(ledger, () -> capacity);
+
+  @AfterEach
+  void close() {
+    ledger.close();
+  }
+
+  private static Command put(String path, int bytes) {
+    return new Command.Transact(
+        List.of(),
+        List.of(new Change.Put(Path.of(path), Bytes.wrap(new byte[bytes]), TreePMap.empty())));
+  }
+
+  private void expect(boolean accepted, Command command) {
+    Reply reply = admission.admit(command, ledger::carryOut).join().reply();
+    assertEquals(
+        accepted ? null : Refusal.DATA_BUDGET,
+        reply instanceof Reply.Refused refused ? refused.why() : null);
+  }
+
+  @Test
+  void smallWritesUseABoundedReserve() {
+    expect(true, put("/a", 99_000));
+    expect(false, put("/b", 5_000));
+    expect(true, put("/c", 3_500));
+    expect(true, put("/d", 3_500));
+    expect(false, put("/e", 3_500));
+  }
+
+  @Test
+  void updatesAndDeletesWorkAboveTheCapacity() {
+    expect(true, put("/a", 90_000));
+    capacity = 1_000;
+    expect(true, put("/a", 90_100));
+    expect(false, put("/a", 95_000));
+    expect(true, new Command.Transact(List.of(), List.of(new Change.Delete(Path.of("/a")))));
+  }
+
+  @Test
+  void uncommittedWritesCountUntilTheyEnd() {
+    var pending = admission.admit(put("/a", 60_000), command -> new CompletableFuture<>());
+    expect(false, put("/b", 60_000));
+    pending.completeExceptionally(new IllegalStateException("timed out"));
+    expect(true, put("/b", 60_000));
+  }
+}
