@@ -7,72 +7,81 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.muster.access.Authority;
+import dev.muster.access.RateLimiter;
+import dev.muster.audit.Journal;
+import dev.muster.config.secret.Secrets;
+import dev.muster.core.Node;
 import dev.muster.core.State;
+import dev.muster.core.Tree;
+import dev.muster.ledger.Ledger;
+import dev.muster.ledger.RetryLoop;
+import dev.muster.ledger.Steps;
 import java.util.Arrays;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Who may know whom. A package that does not exist yet is guarded from its first class on. */
+/** Enforces the direction of dependencies. */
 class ArchitectureTest {
-  private static final Set<String> SERVICES =
-      Set.of("config", "discovery", "coordination", "access", "tree");
-
-  /** Each package of ours and which others it may import; its own parts it always may. */
+  /** Each package, followed by the others that it may use. */
   private static final Map<String, Set<String>> ARROWS =
-      Map.ofEntries(
-          Map.entry("core", Set.of()),
-          Map.entry("codec", Set.of("core")),
-          Map.entry("watch", Set.of("core")),
-          Map.entry("format", Set.of()),
-          Map.entry("selector", Set.of()),
-          Map.entry("ledger", Set.of("core", "watch")),
-          Map.entry("raft", Set.of("ledger", "codec", "watch", "core")),
-          Map.entry("duty", Set.of("ledger", "watch", "core")),
-          Map.entry("audit", Set.of("ledger", "core", "duty")),
-          Map.entry("config", with(service(), "audit")),
-          Map.entry("discovery", service()),
-          Map.entry("coordination", service()),
-          Map.entry("access", with(service(), "audit")),
-          Map.entry("tree", service()),
-          Map.entry("subscriber", Set.of("ledger", "watch", "core")),
-          // codec for the digest of a state, which operators compare between nodes
-          Map.entry("door", with(service(), "audit", "codec", "subscriber")),
-          // What probes find out is of discovery; the network is theirs alone.
-          Map.entry("probe", Set.of("discovery", "core")),
-          Map.entry("observe", Set.of("ledger", "watch", "core", "raft", "duty", "discovery")),
-          Map.entry(
-              "boot",
-              with(service(), "audit", "codec", "raft", "door", "observe", "probe", "subscriber")));
-
-  /** Heartbeats are heard by services and never enter the log: that is what they want of duty. */
-  private static Set<String> service() {
-    return with(SERVICES, "ledger", "watch", "core", "duty", "format", "selector");
-  }
-
-  private static Set<String> with(Set<String> some, String... more) {
-    Set<String> all = new TreeSet<>(some);
-    all.addAll(Arrays.asList(more));
-    return all;
-  }
+      """
+      core
+      memory
+      selector
+      codec core
+      namespace core
+      format memory
+      watch core memory
+      ledger core watch
+      raft codec core ledger memory watch
+      duty core ledger watch
+      session core duty ledger
+      audit core duty ledger
+      subscriber core ledger
+      tree core ledger
+      access audit core ledger namespace
+      config audit core duty format ledger memory namespace selector watch
+      coordination core duty ledger namespace session watch
+      discovery core duty ledger namespace selector session watch
+      backup codec config core namespace raft
+      probe core discovery
+      observe core discovery ledger
+      service access audit backup codec config coordination core discovery duty format ledger \
+      memory namespace selector session subscriber tree watch
+      protocol access audit backup codec config coordination core discovery format ledger memory \
+      namespace selector service session subscriber tree watch
+      cli backup core
+      boot access audit backup cli codec config coordination core discovery duty ledger memory \
+      observe probe protocol raft service session subscriber tree
+      """
+          .lines()
+          .map(line -> List.of(line.split(" ")))
+          .collect(Collectors.toMap(names -> names.get(0), Set::copyOf));
 
   /** What this build compiled, tests and libraries left out. */
   private static final JavaClasses MAIN =
@@ -122,12 +131,74 @@ class ArchitectureTest {
   }
 
   @Test
-  void noDoorKnowsAnother() {
+  void adaptersShareOnlyTheHttpPackage() {
     slices()
-        .matching("dev.muster.door.(*)..")
+        .matching("dev.muster.protocol.(*)..")
         .should()
         .notDependOnEachOther()
-        .allowEmptyShould(true)
+        .ignoreDependency(DescribedPredicate.alwaysTrue(), resideInAPackage(in("protocol.http")))
+        .check(MAIN);
+  }
+
+  @Test
+  void adaptersDoNotTouchStateOrPolicy() {
+    noClasses()
+        .that()
+        .resideInAPackage(in("protocol"))
+        .should()
+        .dependOnClassesThat(
+            DescribedPredicate.describe(
+                "hold state or policy",
+                type ->
+                    Stream.of(
+                            State.class,
+                            Tree.class,
+                            Node.class,
+                            Ledger.class,
+                            Authority.class,
+                            RateLimiter.class,
+                            Journal.class,
+                            Secrets.class)
+                        .anyMatch(type::isEquivalentTo)))
+        .check(MAIN);
+  }
+
+  @Test
+  void adaptersHoldNoDomainObjectThatCanWrite() {
+    noFields()
+        .that()
+        .areDeclaredInClassesThat()
+        .resideInAPackage(in("protocol"))
+        .should()
+        .haveRawType(
+            DescribedPredicate.<JavaClass>describe(
+                "a domain class with access to the store",
+                type ->
+                    !resideInAPackage(in("service")).test(type)
+                        && type.getFields().stream()
+                            .map(JavaField::getRawType)
+                            .anyMatch(
+                                field ->
+                                    field.isEquivalentTo(Ledger.class)
+                                        || field.isEquivalentTo(RetryLoop.class)
+                                        || field.isEquivalentTo(Steps.class))))
+        .check(MAIN);
+  }
+
+  @Test
+  void servicesKnowNoWireProtocol() {
+    noClasses()
+        .that()
+        .resideInAPackage(in("service"))
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "jakarta.ws.rs..",
+            "io.vertx.ext.web..",
+            "io.vertx.core.http..",
+            "org.apache.jute..",
+            "org.apache.zookeeper..",
+            "org.xbill..")
         .check(MAIN);
   }
 

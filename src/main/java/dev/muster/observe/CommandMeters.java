@@ -22,13 +22,16 @@ public class CommandMeters implements LedgerListener {
 
   private final MeterRegistry registry;
   private final Map<Key, Timer> commands = new ConcurrentHashMap<>();
-  private final Map<UnavailableException.Outcome, Counter> unavailable = new ConcurrentHashMap<>();
+
   private final DistributionSummary entryCommands;
   private final DistributionSummary entryBytes;
   private final Timer fsync;
 
   CommandMeters(MeterRegistry registry) {
     this.registry = registry;
+    for (var outcome : UnavailableException.Outcome.values()) {
+      unavailableCounter(outcome); // Alerts need the 0 before the first failure.
+    }
     this.entryCommands =
         DistributionSummary.builder("muster.entry.commands")
             .description("Commands per log entry proposed by this node")
@@ -67,15 +70,14 @@ public class CommandMeters implements LedgerListener {
 
   @Override
   public void unavailable(UnavailableException.Outcome outcome) {
-    unavailable
-        .computeIfAbsent(
-            outcome,
-            known ->
-                Counter.builder("muster.commands.unavailable")
-                    .description("Commands and reads on this node that failed to reach a quorum")
-                    .tag("outcome", known.name().toLowerCase(Locale.ROOT))
-                    .register(registry))
-        .increment();
+    unavailableCounter(outcome).increment();
+  }
+
+  private Counter unavailableCounter(UnavailableException.Outcome outcome) {
+    return Counter.builder("muster.commands.unavailable")
+        .description("Commands and reads on this node that failed to reach a quorum")
+        .tag("outcome", outcome.name().toLowerCase(Locale.ROOT))
+        .register(registry);
   }
 
   @Override

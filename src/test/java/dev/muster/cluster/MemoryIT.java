@@ -120,7 +120,9 @@ class MemoryIT {
   private void prepare(URI node) throws IOException {
     client.put(node, SHOP, "").expect(201);
     client.put(node, SHOP + "/configs/small", "a").expect(201);
-    client.putJson(node, INSTANCE, Map.of("address", "10.0.0.1", "ttlSeconds", 600)).expect(201);
+    client
+        .putJson(node, INSTANCE, Map.of("address", "10.0.0.1", "port", 80, "ttlSeconds", 600))
+        .expect(201);
   }
 
   private void readRenewAndDelete(URI node) throws IOException {

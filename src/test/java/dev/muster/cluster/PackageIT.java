@@ -82,7 +82,8 @@ class PackageIT {
                 "shop"));
     Process process = builder.start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(0, process.waitFor(), script + "\n" + output);
+    assertEquals(
+        0, process.waitFor(), script + "\n" + output + (node.isAlive() ? node.output() : ""));
     return output;
   }
 }

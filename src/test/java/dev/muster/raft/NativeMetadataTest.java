@@ -14,7 +14,6 @@ import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -48,7 +47,8 @@ class NativeMetadataTest {
     numbered("jg-protocol-ids.xml");
     stack(RaftConfig.single("a", directory.resolve("single")));
     stack(LoopbackMembers.three(directory).get("n1"));
-    json();
+    application();
+    caches();
     services();
 
     String expected =
@@ -125,16 +125,39 @@ class NativeMetadataTest {
     }
   }
 
-  /** Jackson looks into records, wherever a door or an archive has them. */
-  private void json() {
-    List<JavaClass> records = new ArrayList<>();
-    new ClassFileImporter()
-            .withImportOption(new DoNotIncludeTests())
-            .importPackages("dev.muster.door.rest", "dev.muster.config.transfer")
-            .stream()
-            .filter(JavaClass::isRecord)
-            .forEach(records::add);
-    assertFalse(records.size() < 50, records.toString());
-    records.forEach(each -> needed.add(each.getName()));
+  /** Records for Jackson, resources for request binding, and commands for picocli. */
+  private void application() {
+    List<String> types =
+        new ClassFileImporter()
+            .withImportOption(new DoNotIncludeTests()).importPackages("dev.muster").stream()
+                .filter(NativeMetadataTest::isReflectedOn)
+                .map(JavaClass::getName)
+                .toList();
+    assertFalse(types.size() < 50, types.toString());
+    needed.addAll(types);
+  }
+
+  private static boolean isReflectedOn(JavaClass type) {
+    return type.getPackageName().equals("dev.muster.cli")
+        || type.isAnnotatedWith(jakarta.ws.rs.Path.class)
+        || (type.isRecord()
+            && (isApi(type)
+                || type.getDirectDependenciesToSelf().stream()
+                    .map(use -> use.getOriginClass())
+                    .anyMatch(user -> user.isRecord() && isApi(user))));
+  }
+
+  private static boolean isApi(JavaClass type) {
+    return type.getPackageName()
+        .matches(
+            "dev\\.muster\\.(protocol\\.rest|service(?!\\.znode)|backup|config\\.(transfer|effective)).*");
+  }
+
+  /** Caffeine loads a cache class and an entry class by the features in use. */
+  private void caches() {
+    Stream.of(
+            "SSMS", "PSMS", "SSMSW", "PSWMS", "SSMW", "PSMW", "WS", "FS", "WSMS", "FSMS", "WSMW",
+            "FSMW", "SIMS", "PWMS")
+        .forEach(name -> needed.add("com.github.benmanes.caffeine.cache." + name));
   }
 }

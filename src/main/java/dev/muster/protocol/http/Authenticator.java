@@ -1,13 +1,8 @@
 package dev.muster.protocol.http;
 
-import dev.muster.access.Address;
 import dev.muster.access.Admittance;
 import dev.muster.access.Holder;
 import dev.muster.access.Identity;
-import dev.muster.access.Verb;
-import dev.muster.core.State;
-import dev.muster.protocol.rest.AccessRules;
-import dev.muster.service.Call;
 import dev.muster.service.Caller;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.ServiceException;
@@ -20,7 +15,6 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the credentials in an HTTP request: a bearer token, a sign-in cookie, single sign-on or a
@@ -116,33 +110,5 @@ public class Authenticator {
               + names.stream().map(Holder::toString).collect(Collectors.joining(", ", "", "."));
     }
     throw new ServiceException(ErrorCode.TOKEN_NEEDED, detail);
-  }
-
-  // LEGACY: everything below.
-  public static Identity of(RoutingContext context) {
-    return HttpCalls.call(context).caller().identity();
-  }
-
-  public void demand(RoutingContext context, @Nullable Verb verb, Address on) {
-    HttpCalls.call(context).require(verb, on);
-  }
-
-  public boolean has(RoutingContext context, AccessRules.Need need) {
-    return HttpCalls.call(context).may(need.verb(), need.on());
-  }
-
-  public boolean reaches(RoutingContext context, State state, Address on) {
-    return HttpCalls.call(context).may(null, on);
-  }
-
-  public static void admitAgain(RoutingContext context) {
-    Call call = HttpCalls.find(context);
-    if (call != null) {
-      call.reauthorize();
-    }
-  }
-
-  public static String author(RoutingContext context, String declared) {
-    return HttpCalls.call(context).attributedTo(declared, "").author();
   }
 }

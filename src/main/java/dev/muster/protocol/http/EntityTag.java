@@ -20,21 +20,6 @@ public final class EntityTag {
 
   private EntityTag() {}
 
-  // LEGACY
-  public sealed interface Condition {
-    /** No condition. */
-    record None() implements Condition {}
-
-    /** {@code If-None-Match: *}: it does not exist. */
-    record Absent() implements Condition {}
-
-    /** {@code If-Match: *}: it exists. */
-    record Present() implements Condition {}
-
-    /** {@code If-Match: "17"}: it was last modified by this revision. */
-    record Revision(long revision) implements Condition {}
-  }
-
   public static String text(long revision) {
     return "\"" + revision + "\"";
   }
@@ -83,18 +68,6 @@ public final class EntityTag {
           ErrorCode.INVALID_ETAG, "If-Match requires a strong entity tag, without the W/ prefix.");
     }
     return new Precondition.Modified(revision(tag));
-  }
-
-  // LEGACY
-  public static Condition condition(RoutingContext context) {
-    Precondition parsed = precondition(context);
-    return parsed instanceof Precondition.Modified modified
-        ? new Condition.Revision(modified.revision())
-        : parsed instanceof Precondition.Absent
-            ? new Condition.Absent()
-            : parsed instanceof Precondition.Present
-                ? new Condition.Present()
-                : new Condition.None();
   }
 
   /** The revisions that a reader holds: {@code If-None-Match}; empty if it sent none. */

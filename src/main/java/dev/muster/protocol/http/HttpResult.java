@@ -1,7 +1,6 @@
 package dev.muster.protocol.http;
 
 import dev.muster.core.Bytes;
-import dev.muster.core.State;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.watch.ChangeStream;
@@ -70,11 +69,6 @@ public record HttpResult(
     return withHeader("Cache-Control", "no-store")
         .withHeader("X-Accel-Buffering", "no")
         .withStream("text/event-stream", writer);
-  }
-
-  // LEGACY
-  public static HttpResult of(int status, State state) {
-    return of(status).withRevision(state.revision());
   }
 
   public HttpResult withRevision(long newRevision) {

@@ -1,7 +1,5 @@
 package dev.muster.protocol.http;
 
-import dev.muster.protocol.rest.Legacy;
-import dev.muster.protocol.rest.Recorder;
 import dev.muster.service.Call;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.Errors;
@@ -11,7 +9,6 @@ import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.AttributeKey;
 import io.smallrye.mutiny.Uni;
-import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
@@ -159,15 +156,8 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
     Uni<Void> hold = context.remove(HOLD);
     if (hold != null) {
       hold.subscribe().with(done -> send(context, answer));
-      return;
-    }
-    // LEGACY: from here on, only send(context, answer) stays.
-    Legacy.compare(context, answer);
-    Future<Void> recorded = Recorder.record(context, answer);
-    if (recorded == null) {
-      send(context, answer);
     } else {
-      recorded.onComplete(done -> send(context, answer));
+      send(context, answer);
     }
   }
 

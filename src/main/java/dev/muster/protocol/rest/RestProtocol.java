@@ -22,7 +22,6 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
-import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Set;
@@ -36,8 +35,6 @@ public class RestProtocol implements HttpProtocol {
 
   private static final Set<String> SIGN_IN_PATHS =
       Set.of("/api/v1/access/session", SingleSignOn.PATH);
-
-  @Inject Legacy legacy; // LEGACY
 
   private final Endpoints endpoints;
   private final Authenticator authenticator;
@@ -63,7 +60,6 @@ public class RestProtocol implements HttpProtocol {
   public Address subject(RoutingContext context) {
     RequestPath path = endpoints.parse(context.request().path());
     path.attachTo(context);
-    legacy.begin(context); // LEGACY
     List<String> segments = path.segments();
     return new Address(segments.subList(Math.min(BASE_SEGMENTS, segments.size()), segments.size()));
   }
@@ -78,7 +74,6 @@ public class RestProtocol implements HttpProtocol {
 
   @Override
   public void dispatch(RoutingContext context) {
-    legacy.admit(context); // LEGACY
     if (context.request().method() != HttpMethod.OPTIONS) {
       Headers.setAcceptAside(context);
       context.next();
@@ -107,9 +102,7 @@ public class RestProtocol implements HttpProtocol {
   /** Encodes the error as problem details, and audits it if no service saw the request. */
   @Override
   public HttpResult reject(RoutingContext context, ServiceException error) {
-    Recorder.tell(context, error); // LEGACY
     Call call = HttpCalls.find(context);
-    call = Legacy.is(context) ? null : call; // LEGACY
     if (call != null && call.operation() == null) {
       String query = Query.ifReadable(context.request().query());
       call.attributedTo(Query.peek(query, "author", ""), Query.peek(query, "message", ""));

@@ -182,7 +182,7 @@ class ApiDocumentTest {
   void headersAreParametersOfTheOperationsThatTakeThem() {
     Map<String, Set<String>> takers =
         Map.of(
-            "sessionSecret",
+            "SESSION_SECRET",
                 Set.of(
                     "keepSession",
                     "streamSession",
@@ -197,10 +197,10 @@ class ApiDocumentTest {
                     "leaveGroup",
                     "enterDoubleBarrier",
                     "leaveDoubleBarrier"),
-            "sessionSecretIfForOneself", RELEASES,
-            "fence", FENCED,
-            "sessionSecretIfBound", Set.of("registerInstance", "bulkInstances", "writeNode"),
-            "lastEventId",
+            "SESSION_SECRET_UNLESS_FORCED", RELEASES,
+            "FENCE", FENCED,
+            "SESSION_SECRET_IF_BOUND", Set.of("registerInstance", "bulkInstances", "writeNode"),
+            "LAST_EVENT_ID",
                 Set.of(
                     "listConfigs",
                     "getConfig",
@@ -211,7 +211,7 @@ class ApiDocumentTest {
                     "getSemaphore",
                     "getGroup",
                     "readNode"),
-            "ifAbsent",
+            "IF_ABSENT",
                 Set.of(
                     "putNamespace",
                     "putRollout",
@@ -224,7 +224,7 @@ class ApiDocumentTest {
                     "putCounter",
                     "rollBackConfig",
                     "writeNode"),
-            "ifMatch",
+            "IF_MATCH",
                 Set.of(
                     "putNamespace",
                     "putRole",
@@ -244,6 +244,7 @@ class ApiDocumentTest {
                     "dropRollout",
                     "rollBackConfig",
                     "importConfigs",
+                    "restoreNamespace",
                     "copyConfigs",
                     "deregisterInstance",
                     "putService",
@@ -259,15 +260,15 @@ class ApiDocumentTest {
       takers.forEach((name, of) -> assertEquals(of.contains(id), refs.contains(name), id + name));
       Set<String> answers = answers(operation);
       boolean conditional =
-          refs.contains("ifMatch")
-              || refs.contains("fence")
+          refs.contains("IF_MATCH")
+              || refs.contains("FENCE")
               || RELEASES.contains(id)
               || Set.of("acknowledgeItem", "proclaim").contains(id);
       assertEquals(conditional, answers.contains("412"), id);
-      assertEquals(refs.contains("lastEventId"), answers.contains("410"), id);
-      assertEquals(refs.contains("ifNoneMatch"), answers.contains("304"), id);
+      assertEquals(refs.contains("LAST_EVENT_ID"), answers.contains("410"), id);
+      assertEquals(refs.contains("IF_NONE_MATCH"), answers.contains("304"), id);
       boolean waits =
-          refs.contains("ifNoneMatch")
+          refs.contains("IF_NONE_MATCH")
               || Set.of(
                       "pollConfigs",
                       "drainInstance",
@@ -278,10 +279,10 @@ class ApiDocumentTest {
                       "enterDoubleBarrier",
                       "leaveDoubleBarrier")
                   .contains(id);
-      assertEquals(waits, refs.contains("prefer"), id);
+      assertEquals(waits, refs.contains("PREFER"), id);
       assertTrue(answers.containsAll(Set.of("401", "403", "429")), id);
       if (id.startsWith("cluster")) {
-        assertFalse(refs.contains("ifNoneMatch"), id);
+        assertFalse(refs.contains("IF_NONE_MATCH"), id);
       }
     }
   }

@@ -105,7 +105,7 @@ class ApiSchemasTest extends WaitingRequests {
             for (Map.Entry<String, JsonNode> type : content.properties()) {
               JsonNode schema = type.getValue().path("schema");
               assertFalse(schema.isEmpty(), name + " has no schema for " + type.getKey());
-              assertFalse(schema.path("$ref").asText().endsWith("/Answer"), name);
+              assertFalse(schema.path("$ref").asText().endsWith("/HttpResult"), name);
             }
             if (content.has("text/event-stream")) {
               streaming.add(operation.path("operationId").asText());
@@ -123,7 +123,7 @@ class ApiSchemasTest extends WaitingRequests {
     document.path("components").path("schemas").fieldNames().forEachRemaining(published::add);
     for (String internal :
         List.of(
-            "Answer",
+            "HttpResult",
             "Buffer",
             "ByteBuf",
             "Bytes",
@@ -137,6 +137,10 @@ class ApiSchemasTest extends WaitingRequests {
     Set<String> referred = new TreeSet<>();
     refer(document, referred);
     assertEquals(published, referred);
+    assertEquals(
+        List.of(),
+        published.stream().filter(name -> name.matches(".*\\d")).toList(),
+        "two records share a name");
   }
 
   private static void refer(JsonNode node, Set<String> referred) {
@@ -250,7 +254,7 @@ class ApiSchemasTest extends WaitingRequests {
     documented("get", NS + "/keys", given().get(ns + "/keys?key=a"));
     documented("get", NS + "/keys", given().get(ns + "/keys?prefix=a"));
     given()
-        .header(Subscriptions.CLIENT, "documented-listener")
+        .header("Muster-Client", "documented-listener")
         .header("If-None-Match", "\"1\"")
         .get(ns + "/configs/a.yaml");
     Response listeners =
@@ -307,7 +311,7 @@ class ApiSchemasTest extends WaitingRequests {
         "/api/v1/prometheus/sd",
         given().get("/api/v1/prometheus/sd?namespace=documented-services"));
     given()
-        .header(Subscriptions.CLIENT, "documented")
+        .header("Muster-Client", "documented")
         .header("If-None-Match", "\"0\"")
         .get(service + "/instances")
         .then()

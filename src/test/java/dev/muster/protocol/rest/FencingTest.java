@@ -126,7 +126,7 @@ class FencingTest {
   }
 
   private static RequestSpecification fenced(String fence) {
-    return given().config(Http.AS_IS).contentType("text/plain").header(Fencing.HEADER, fence);
+    return given().config(Http.AS_IS).contentType("text/plain").header("Muster-Fence", fence);
   }
 
   @Test

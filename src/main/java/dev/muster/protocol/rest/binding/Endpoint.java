@@ -4,14 +4,12 @@ import dev.muster.service.RequestLimits;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.Context;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -38,7 +36,7 @@ public final class Endpoint {
   private Endpoint(Method method, String httpMethod) {
     this.method = method;
     this.httpMethod = httpMethod;
-    this.path = pathPattern(method);
+    this.path = pathPattern(template());
     addHeaders(method);
     for (Parameter parameter : method.getParameters()) {
       if (parameter.getType().isRecord() && !parameter.isAnnotationPresent(BeanParam.class)) {
@@ -89,16 +87,9 @@ public final class Endpoint {
   }
 
   /** A hierarchical variable, such as {@code {item:.+}}, becomes the pattern's only group. */
-  private static Pattern pathPattern(Method method) {
-    Path below = method.getAnnotation(Path.class);
-    String template =
-        method.getDeclaringClass().getAnnotation(Path.class).value()
-            + (below == null ? "" : "/" + below.value());
+  private static Pattern pathPattern(String template) {
     return Pattern.compile(
-        template
-            .replace("//", "/")
-            .replaceAll("\\{\\w+}", "[^/]+")
-            .replaceAll("\\{\\w+: ?([^}]+)}", "($1)"));
+        template.replaceAll("\\{\\w+}", "[^/]+").replaceAll("\\{\\w+: ?([^}]+)}", "($1)"));
   }
 
   boolean matches(String rawPath) {
@@ -110,6 +101,13 @@ public final class Endpoint {
   int hierarchyStart(String rawPath) {
     Matcher matcher = path.matcher(rawPath);
     return matcher.groupCount() > 0 && matcher.matches() ? matcher.start(1) : -1;
+  }
+
+  public String template() {
+    Path below = method.getAnnotation(Path.class);
+    return (method.getDeclaringClass().getAnnotation(Path.class).value()
+            + (below == null ? "" : "/" + below.value()))
+        .replace("//", "/");
   }
 
   public Method method() {
@@ -130,13 +128,5 @@ public final class Endpoint {
 
   Map<String, QueryParameter> query() {
     return query;
-  }
-
-  // LEGACY
-  public boolean isLegacy() {
-    return method.getName().equals("ping")
-        ? method.getReturnType().isRecord()
-        : Arrays.stream(method.getParameters())
-            .anyMatch(each -> each.isAnnotationPresent(Context.class));
   }
 }

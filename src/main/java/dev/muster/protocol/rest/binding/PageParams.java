@@ -6,7 +6,6 @@ import dev.muster.protocol.http.Query;
 import dev.muster.protocol.http.RequestPath;
 import dev.muster.service.Cursor;
 import dev.muster.service.RequestLimits;
-import io.vertx.ext.web.RoutingContext;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.DefaultValue;
@@ -38,11 +37,6 @@ public record PageParams(
   public Cursor cursor(String prefix) {
     return new Cursor(
         listing(RequestPath.of(context()), RequestBinder.query(context())), token, prefix, limit);
-  }
-
-  // LEGACY
-  public static Cursor cursor(RoutingContext context, Query query, String prefix) {
-    return new Cursor(listing(RequestPath.of(context), query), query.text(Query.CURSOR), prefix, 0);
   }
 
   /** Identifies the listing. Values are length-prefixed to keep the text unambiguous. */

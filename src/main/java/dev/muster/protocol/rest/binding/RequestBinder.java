@@ -2,7 +2,6 @@ package dev.muster.protocol.rest.binding;
 
 import dev.muster.protocol.http.HttpCalls;
 import dev.muster.protocol.http.Query;
-import dev.muster.protocol.rest.Legacy;
 import dev.muster.service.Call;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.MultiMap;
@@ -27,7 +26,7 @@ public class RequestBinder {
   public Uni<Void> bind(
       ResourceInfo resource, ContainerRequestContext request, RoutingContext context) {
     Endpoint endpoint = endpoints.of(resource.getResourceMethod());
-    if (endpoint == null || Legacy.is(context)) {
+    if (endpoint == null) {
       return Uni.createFrom().voidItem();
     }
     if (!endpoint.method().isAnnotationPresent(AnyQuery.class)) {

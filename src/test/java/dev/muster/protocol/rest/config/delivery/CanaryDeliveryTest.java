@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.protocol.rest.Http;
-import dev.muster.protocol.rest.Subscriptions;
 import dev.muster.protocol.rest.config.effective.EffectiveRequests;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
@@ -47,7 +46,7 @@ class CanaryDeliveryTest extends EffectiveRequests {
   }
 
   private ValidatableResponse read(String client, String query) {
-    return given().header(Subscriptions.CLIENT, client).get(path("cart", query)).then();
+    return given().header("Muster-Client", client).get(path("cart", query)).then();
   }
 
   private CompletableFuture<HttpResponse<String>> nextChange(String client) {
@@ -56,7 +55,7 @@ class CanaryDeliveryTest extends EffectiveRequests {
     var poll =
         Http.getLater(
             path("cart", "?as=properties"),
-            Subscriptions.CLIENT,
+            "Muster-Client",
             client,
             "If-None-Match",
             etag,

@@ -15,7 +15,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.muster.protocol.rest.Http;
-import dev.muster.protocol.rest.Subscriptions;
 import dev.muster.protocol.rest.WaitingRequests;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
@@ -48,7 +47,7 @@ class ListenersResourceTest extends WaitingRequests {
         "\"" + revision + "\"",
         "Prefer",
         "wait=50",
-        Subscriptions.CLIENT,
+        "Muster-Client",
         client);
   }
 
@@ -60,7 +59,7 @@ class ListenersResourceTest extends WaitingRequests {
         "application/json",
         "Prefer",
         "wait=50",
-        Subscriptions.CLIENT,
+        "Muster-Client",
         client);
   }
 
@@ -69,7 +68,7 @@ class ListenersResourceTest extends WaitingRequests {
     Http.write(
         socket,
         "GET %s HTTP/1.1\r\nHost: x\r\nAccept: text/event-stream\r\n%s: %s\r\n\r\n"
-            .formatted(path, Subscriptions.CLIENT, client));
+            .formatted(path, "Muster-Client", client));
     return socket;
   }
 
@@ -77,7 +76,7 @@ class ListenersResourceTest extends WaitingRequests {
   private void reads(String client, String item, long revision) {
     given()
         .header("If-None-Match", "\"" + revision + "\"")
-        .header(Subscriptions.CLIENT, client)
+        .header("Muster-Client", client)
         .get(Http.item(namespace, item));
   }
 
@@ -148,7 +147,7 @@ class ListenersResourceTest extends WaitingRequests {
   @Test
   void whoOnlyReadsIsNoListener() {
     long revision = Http.put(namespace, "a", "1");
-    given().header(Subscriptions.CLIENT, "reader").get(Http.item(namespace, "a"));
+    given().header("Muster-Client", "reader").get(Http.item(namespace, "a"));
     given().get("/api/v1/namespaces/" + namespace + "/configs?content=true");
     poll(body(known(namespace, "a", 0)));
     listeners("/a").body("total", equalTo(0));
@@ -232,7 +231,7 @@ class ListenersResourceTest extends WaitingRequests {
     clients("?limit=1001").statusCode(400);
     given()
         .header("If-None-Match", "\"0\"")
-        .header(Subscriptions.CLIENT, "no name")
+        .header("Muster-Client", "no name")
         .get(Http.item(namespace, "a"))
         .then()
         .statusCode(400)

@@ -1,0 +1,302 @@
+package dev.muster.protocol.rest;
+
+import static io.restassured.RestAssured.given;
+import static java.util.stream.Collectors.joining;
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+
+import dev.muster.access.Address;
+import dev.muster.protocol.http.HttpCalls;
+import dev.muster.protocol.rest.binding.Endpoints;
+import dev.muster.protocol.rest.binding.Performs;
+import dev.muster.service.Action;
+import dev.muster.service.Permission;
+import dev.muster.service.ServiceOperation;
+import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.TestProfile;
+import io.quarkus.vertx.http.runtime.filters.Filters;
+import io.restassured.response.Response;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Calls every endpoint without permissions, and generates the permission and audit tables in the
+ * docs from what its service required. Run it with {@code -Ddocs.update} to rewrite them.
+ */
+@QuarkusTest
+@TestProfile(TokensOnly.class)
+class EndpointPolicyTest {
+  private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
+
+  /** What an operation needs to pass validation: a query string or a JSON body. */
+  private static final Map<String, String> SAMPLES =
+      """
+    addToCounter {"add":1}
+    putCounter {"value":1}
+    copyConfigs from={from}
+    rollBackConfig rollback=1
+    getProperty key=a
+    putProperty key=a
+    deleteProperty key=a
+    findKeys key=a
+    canI verb=read&on=/
+    registerInstance {"address":"10.0.0.1"}
+    renewLease {"status":"pass"}
+    putWeights {"weights":[]}
+    confirmSubscription {"revision":1}
+    beginMaintenance {"reason":"a"}
+    setClusterSettings {"dataBudgetBytes":2000000}
+    putRole {"grants":[]}
+    createToken {"name":"a","roles":["reader"]}
+    putUser {"roles":["reader"]}
+    signIn {"token":"a"}
+    putSemaphore {"permits":1}
+    enterDoubleBarrier {"members":2}
+    createChangeRequest {"changes":[{"item":"a","content":"a"}]}
+    replaceChangeRequest {"changes":[{"item":"a","content":"a"}]}
+    previewEffective {"changes":[{"item":"a.yaml","content":"a: 1"}]}
+    putRollout percent=5
+    changeRollout percent=5
+    acknowledgeItem token=1
+    """
+          .lines()
+          .map(line -> line.split(" ", 2))
+          .collect(Collectors.toMap(line -> line[0], line -> line[1]));
+
+  private static String token;
+
+  @Inject Endpoints endpoints;
+  @Inject LastRequest last;
+
+  @ConfigProperty(name = "muster.data.dir")
+  Path data;
+
+  /** Gives the test the call of its latest request. */
+  @Singleton
+  static class LastRequest {
+    volatile RoutingContext context;
+
+    void register(@Observes Filters filters) {
+      filters.register(
+          request -> {
+            if ("policy-test".equals(request.request().getHeader("Muster-Client"))) {
+              context = request;
+            }
+            request.next();
+          },
+          Integer.MAX_VALUE);
+    }
+  }
+
+  @BeforeEach
+  void createToken() throws IOException {
+    if (token != null) {
+      return;
+    }
+    Path file = data.resolve("admin-token");
+    Http.await("the first token exists", () -> Files.exists(file));
+    String admin = Files.readString(file).strip();
+    Http.await("it is valid", () -> send(admin, "GET", "/access/me", "").statusCode() == 200);
+    send(
+            admin,
+            "PUT",
+            "/access/roles/unrelated",
+            "{\"grants\":[{\"verbs\":[\"read\"],\"on\":\"/tree/unrelated\"}]}")
+        .then()
+        .statusCode(201);
+    token =
+        send(admin, "POST", "/access/tokens", "{\"name\":\"unrelated\",\"roles\":[\"unrelated\"]}")
+            .path("token");
+  }
+
+  private static Response send(String bearer, String method, String template, String sample) {
+    boolean isBody = sample.startsWith("{");
+    String target =
+        template.replace("sessions/{id}", "sessions/{session}")
+            + (isBody || sample.isEmpty() ? "" : "?" + sample);
+    var request =
+        given()
+            .urlEncodingEnabled(false)
+            .redirects()
+            .follow(false)
+            .header("Muster-Client", "policy-test")
+            .header("Muster-Session-Secret", "0".repeat(32));
+    if (bearer != null) {
+      request.header("Authorization", "Bearer " + bearer);
+    }
+    if (method.startsWith("P")) {
+      request
+          .contentType(method.equals("PATCH") ? "application/merge-patch+json" : "application/json")
+          .body(isBody ? sample : "{}");
+    }
+    return request.request(
+        method,
+        "/api/v1"
+            + VARIABLE
+                .matcher(target)
+                .replaceAll(
+                    name ->
+                        switch (name.group(1)) {
+                          case "session" -> "0000000000000001";
+                          case "number" -> "1";
+                          default -> "some-" + name.group(1);
+                        }));
+  }
+
+  private ServiceOperation call(String method, String template, String sample) {
+    Response response = send(token, method, template, sample);
+    String description = method + " " + template + " " + response.asString();
+    ServiceOperation operation = HttpCalls.call(last.context).operation();
+    assertNotNull(operation, description);
+    if (operation.permissions().isEmpty()) {
+      assertEquals("/access", template.substring(0, template.lastIndexOf('/')), description);
+    } else if (!operation.permissions().equals(List.of(new Permission(null, Address.ALL)))) {
+      assertEquals("not-allowed", response.path("code"), description);
+    }
+    return operation;
+  }
+
+  private static String requires(ServiceOperation operation) {
+    return operation.permissions().isEmpty()
+        ? "a token"
+        : operation.permissions().stream()
+            .map(
+                each ->
+                    (each.verb() == null ? "anything" : each.verb().text())
+                        + " on `"
+                        + each.on()
+                        + "`")
+            .collect(joining(", "))
+            .replaceAll("some-(\\w+)", "{$1}");
+  }
+
+  @Test
+  void everyEndpointEnforcesItsDocumentedPolicy() throws IOException {
+    Map<String, Map<String, Set<String>>> permissions = new TreeMap<>();
+    Map<String, String> audited = new TreeMap<>();
+    Map<String, String> auditedIfDenied = new TreeMap<>();
+    assertAll(
+        endpoints.all().stream()
+            .map(
+                endpoint ->
+                    () -> {
+                      String method = endpoint.httpMethod();
+                      String path = endpoint.template().replaceAll("^/api/v1|:[^}]*", "");
+                      String sample =
+                          SAMPLES.getOrDefault(
+                              endpoint.method().getAnnotation(Operation.class).operationId(), "");
+                      if (!path.matches("/access/(session|sign-on)")) {
+                        assertEquals(401, send(null, method, path, sample).statusCode(), path);
+                      }
+                      ServiceOperation operation = call(method, path, sample);
+                      Action action = operation.action();
+                      permissions
+                          .computeIfAbsent(path, key -> new TreeMap<>())
+                          .computeIfAbsent(requires(operation), key -> new TreeSet<>())
+                          .add(method);
+                      if (action.isAlwaysAudited() || !method.equals("GET")) {
+                        assertEquals(
+                            action, endpoint.method().getAnnotation(Performs.class).value(), path);
+                        (action.isAlwaysAudited() ? audited : auditedIfDenied)
+                            .put(
+                                path + method,
+                                "| `%s %s` | `%s` |".formatted(method, path, action.auditName()));
+                      }
+                    }));
+    List<String> rows = new ArrayList<>();
+    permissions.forEach(
+        (path, groups) ->
+            groups.forEach(
+                (required, methods) ->
+                    rows.add(
+                        "| `%s %s` | %s |".formatted(String.join(", ", methods), path, required))));
+    assertTable("access.md", "Requires", rows);
+    assertTable("audit.md", "Action", audited.values());
+    assertTable("audit.md", "Action if denied", auditedIfDenied.values());
+  }
+
+  private static void assertTable(String page, String column, Collection<String> rows)
+      throws IOException {
+    Path file = Path.of("docs", page);
+    List<String> lines = new ArrayList<>(Files.readAllLines(file));
+    int start = lines.indexOf("| Endpoint | " + column + " |") + 2;
+    List<String> table =
+        lines.subList(
+            start,
+            start
+                + (int) lines.stream().skip(start).takeWhile(line -> line.startsWith("|")).count());
+    if (System.getProperty("docs.update") != null) {
+      table.clear();
+      table.addAll(rows);
+      Files.write(file, lines);
+    }
+    assertEquals(String.join("\n", rows), String.join("\n", table));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "GET | /namespaces/x/configs | prefix=a/b/c | read on `/namespaces/x/configs/a/b`",
+        "GET | /namespaces/x/configs | prefix=a | read on `/namespaces/x/configs`",
+        "GET | /rollouts | state=halted | read on `/namespaces`",
+        "GET | /changes | namespace=x | read on `/namespaces/x/configs`",
+        "GET | /prometheus/sd | namespace=x&service=y | read on `/namespaces/x/services/y`",
+        "GET | /tree/config/x/a/b | '' | read on `/namespaces/x/configs/a/b`",
+        "GET | /tree/services/x/y/i | '' | read on `/namespaces/x/services/y/i`",
+        "GET | /tree/history/x/a%252Fb/r | '' | read on `/namespaces/x/configs/a/b/r`",
+        "GET | /tree/history | '' | read on `/namespaces`",
+        "GET | /tree | recursive=true | anything on `/`",
+        "GET | /tree/config | '' | read on `/namespaces`",
+        "GET | /tree/muster/access/tokens | '' | admin on `/`",
+        "GET | /namespaces/x/services/lease | '' | read on `/namespaces/x/services/lease`",
+        "GET | /namespaces/x/services/lease/instances/lease | '' | read on `/namespaces/x/services/lease`",
+        "PUT | /tree/app/x | '' | write on `/tree/app/x`",
+        "GET | /tree | '' | read on `/`",
+        "DELETE | /namespaces/x/locks/a/claims/{session} | force=false | lock on `/namespaces/x/locks/a`",
+        "DELETE | /namespaces/x/locks/a/claims/{session} | token=1&%66orce | admin on `/namespaces/x/locks/a`",
+        "PUT | /namespaces/x/locks/a,b/claims/{session} | '' | lock on `/namespaces/x/locks/a`, lock on `/namespaces/x/locks/b`",
+        "GET | /access/can | token=ci&verb=read&on=/ | admin on `/access`",
+      })
+  void permissionsDependOnTheRequest(String method, String path, String query, String required) {
+    assertEquals(required, requires(call(method, path, query)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "DELETE, /namespaces/x/locks/a/claims/{session}, force=true, lock.force-release, true",
+    "DELETE, /namespaces/x/elections/a/candidates/{session}, force, election.force-release, true",
+    "DELETE, /namespaces/x/locks/a/claims/{session}, force=false, lock.delete, false",
+    "POST, /namespaces/x/import, dryRun=true, read, false",
+    "PUT, /tree/a, session={session}, node.put, false",
+    "PUT, /tree/a, parents=true, node.put, true",
+    "PUT, /access/new, '', unknown, true"
+  })
+  void auditingDependsOnTheRequest(
+      String method, String path, String query, String name, boolean always) {
+    Action action = call(method, path, query).action();
+    assertEquals(name, action.auditName());
+    assertEquals(always, action.isAlwaysAudited());
+  }
+}
