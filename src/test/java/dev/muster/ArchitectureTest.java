@@ -27,6 +27,7 @@ import dev.muster.core.Tree;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.RetryLoop;
 import dev.muster.ledger.Steps;
+import dev.muster.service.discovery.PublicCatalog;
 import java.util.Arrays;
 import java.util.Date;
 import java.util.HashMap;
@@ -182,6 +183,20 @@ class ArchitectureTest {
                                     field.isEquivalentTo(Ledger.class)
                                         || field.isEquivalentTo(RetryLoop.class)
                                         || field.isEquivalentTo(Steps.class))))
+        .check(MAIN);
+  }
+
+  /** DNS has no credentials, so its catalog checks none. */
+  @Test
+  void onlyDnsReadsWithoutAuthorization() {
+    noClasses()
+        .that()
+        .resideInAPackage(in("protocol"))
+        .and()
+        .resideOutsideOfPackage(in("protocol.dns"))
+        .should()
+        .dependOnClassesThat()
+        .belongToAnyOf(PublicCatalog.class)
         .check(MAIN);
   }
 

@@ -90,6 +90,9 @@ final class ApplyCommand implements Callable<Integer> {
         if (name.startsWith(".")) {
           continue;
         }
+        if (name.contains("\uFFFD")) {
+          throw new CliException("Cannot decode the name of " + entry + ". Use a UTF-8 locale.");
+        }
         if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
           count += add(zip, entry, prefix + name + "/");
         } else if (!Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS)) {

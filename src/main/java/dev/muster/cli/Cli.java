@@ -87,7 +87,12 @@ public final class Cli {
   }
 
   int execute(String... arguments) {
-    return commands.execute(arguments);
+    int code = commands.execute(arguments);
+    if (code == 0 && terminal.isClosed()) {
+      terminal.note("Error: Cannot write to standard output.");
+      return CommandLine.ExitCode.SOFTWARE;
+    }
+    return code;
   }
 
   @Command(description = "Print a completion script for bash and zsh.")

@@ -54,7 +54,9 @@ final class LockLease {
           return true;
         }
       } catch (CliException failure) {
-        if (!failure.isTransient() || !isValid()) {
+        if (!failure.isTransient()
+            || !isValid()
+            || Instant.now().plusSeconds(2).isAfter(deadline)) {
           throw failure;
         }
         Thread.sleep(200);

@@ -5,6 +5,7 @@ import dev.muster.core.Change;
 import dev.muster.core.Command;
 import dev.muster.core.Limits;
 import dev.muster.core.Node;
+import dev.muster.core.Path;
 import dev.muster.core.Refusal;
 import dev.muster.core.Reply;
 import dev.muster.core.State;
@@ -31,10 +32,9 @@ final class HeapAdmission {
    */
   private static final long SMALL_BYTES = 4 << 10;
 
-  /**
-   * A change of health, or the release that records a deletion, grows its node by less than this.
-   */
-  private static final long UPDATE_BYTES = 1 << 10;
+  private static final Path HISTORY = Path.of("/history");
+  private static final Path SERVICES = Path.of("/services");
+  private static final Path ACCESS = Path.of("/muster/access");
 
   private final Ledger ledger;
   private final LongSupplier capacityBytes;
@@ -56,7 +56,7 @@ final class HeapAdmission {
         Node node = tree.find(change.path());
         long bytes = size(change.data(), change.attributes());
         payload += bytes;
-        if (change instanceof Change.Delete || change instanceof Change.DeleteSubtree) {
+        if (isDeletion(change)) {
           growth -= node == null ? 0 : node.subtreeBytes();
           nodes--;
         } else if (creates(change, node)) {
@@ -111,10 +111,7 @@ final class HeapAdmission {
     long capacity = capacityBytes.getAsLong();
     long limit = cost.growth <= SMALL_BYTES ? capacity + capacity / 10 : capacity;
     long projected = tree.root().subtreeBytes() + pendingGrowth.get() + cost.growth;
-    boolean exempt =
-        cost.growth == 0
-            || (cost.nodes <= 0 && cost.growth <= UPDATE_BYTES * transaction.changes().size());
-    if (!exempt && projected > limit) {
+    if (cost.growth > 0 && projected > limit && !isEssential(transaction.changes(), cost)) {
       // The barrier keeps the rejection in order with the client's earlier, pipelined writes.
       return ledger.fresh().thenApply(state -> reject(transaction, projected, capacity, state));
     }
@@ -122,6 +119,25 @@ final class HeapAdmission {
     track(cost, 1);
     var unused = result.whenComplete((applied, failure) -> track(cost, -1));
     return result;
+  }
+
+  /** Deletions, health changes and sign-ins add little, and a full cluster needs them. */
+  private static boolean isEssential(List<Change> changes, Cost cost) {
+    boolean deletes =
+        cost.nodes <= 1
+            && changes.stream()
+                .anyMatch(change -> isDeletion(change) && !change.path().isAtOrUnder(HISTORY));
+    boolean updatesInstances = cost.nodes <= 0 && touches(changes, SERVICES);
+    return cost.growth <= SMALL_BYTES * changes.size()
+        && (deletes || updatesInstances || touches(changes, ACCESS));
+  }
+
+  private static boolean isDeletion(Change change) {
+    return change instanceof Change.Delete || change instanceof Change.DeleteSubtree;
+  }
+
+  private static boolean touches(List<Change> changes, Path branch) {
+    return changes.stream().anyMatch(change -> change.path().isAtOrUnder(branch));
   }
 
   private void track(Cost cost, int sign) {

@@ -66,7 +66,7 @@ public final class Call {
     return this;
   }
 
-  /** Sets the subject of audit events. The default is the operation's address. */
+  /** Sets the subject of audit events and rate limits. The default is the operation's address. */
   public Call about(Address subject) {
     auditSubject = subject;
     return this;
@@ -189,11 +189,13 @@ public final class Call {
     waited = timeout;
   }
 
+  Address subjectOr(Address otherwise) {
+    return auditSubject == null ? otherwise : auditSubject;
+  }
+
   String auditSubject(Address otherwise) {
     Act details = act;
-    return details != null
-        ? details.subject()
-        : String.join("/", (auditSubject == null ? otherwise : auditSubject).segments());
+    return details != null ? details.subject() : String.join("/", subjectOr(otherwise).segments());
   }
 
   Map<String, String> auditFacts() {

@@ -57,7 +57,7 @@ public final class ServiceOperation {
             .<Versioned<T>>deferred(
                 () -> {
                   checkPermissions();
-                  policy.checkRateLimit(call.caller(), action, address());
+                  policy.checkRateLimit(call.caller(), action, call.subjectOr(address()));
                   return work.get();
                 })
             .onItemOrFailure()

@@ -105,13 +105,13 @@ class MemoryIT {
       // The leader compacts its log meanwhile, so the member replaces one full tree with another.
       small.kill();
       cluster.nodes().get(1).awaitReady();
-      for (int i = 0; i < 120; i++) {
-        client.put(large, "/api/v1/tree/churn", content + i).expect(200);
+      for (int i = 0; i < 200; i++) {
+        client.put(large, "/api/v1/tree/churn", content.substring(4) + i).expect(200);
       }
       client.put(large, SHOP + "/configs/more", content).expect(507);
       small.start().awaitReady();
       assertEquals(
-          content + 119,
+          content.substring(4) + 199,
           client.get(small.uri(), "/api/v1/tree/churn?consistency=linearizable").text());
       assertTrue(small.output().contains("Installed the leader's snapshot"), small::output);
     }

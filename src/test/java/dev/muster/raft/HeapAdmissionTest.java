@@ -48,11 +48,15 @@ class HeapAdmissionTest {
   }
 
   @Test
-  void updatesAndDeletesWorkAboveTheCapacity() {
+  void onlyEssentialWritesWorkAboveTheCapacity() {
+    List.of("/services", "/services/i", "/muster").forEach(path -> expect(true, put(path, 0)));
     expect(true, put("/a", 90_000));
     capacity = 1_000;
-    expect(true, put("/a", 90_100));
-    expect(false, put("/a", 95_000));
+    expect(true, put("/a", 80_000));
+    expect(false, put("/a", 80_100));
+    expect(true, put("/services/i", 100));
+    expect(false, put("/services/new", 100));
+    expect(true, put("/muster/access", 100));
     expect(true, new Command.Transact(List.of(), List.of(new Change.Delete(Path.of("/a")))));
   }
 

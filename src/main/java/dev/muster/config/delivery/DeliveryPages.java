@@ -19,7 +19,6 @@ import dev.muster.core.Limits;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
-import dev.muster.memory.Heap;
 import dev.muster.namespace.NamespaceNodes;
 import dev.muster.namespace.Segments;
 import java.util.ArrayList;
@@ -42,6 +41,7 @@ final class DeliveryPages {
   /** What writes words about an item; refused if there is no such item, or no room. */
   static Writes.Decision add(
       State state,
+      long capacityBytes,
       String namespace,
       String item,
       String node,
@@ -62,7 +62,7 @@ final class DeliveryPages {
       return new Writes.Decision.Submit(
           new Command.Transact(guards, List.of(new Change.DeleteSubtree(path))), reply -> null);
     }
-    List<DeliveryRecord> taken = withinShare(state, words);
+    List<DeliveryRecord> taken = withinShare(state, capacityBytes, words);
     if (taken.isEmpty()) {
       return Writes.refuse(
           Outcome.Reason.DATA_BUDGET,
@@ -85,13 +85,11 @@ final class DeliveryPages {
    * What was only sent has half of the share, and with what was applied three quarters: there is
    * room left for failures, which halt rollouts.
    */
-  private static List<DeliveryRecord> withinShare(State state, List<DeliveryRecord> words) {
+  private static List<DeliveryRecord> withinShare(
+      State state, long capacityBytes, List<DeliveryRecord> words) {
     Node all = state.tree().find(Deliveries.ALL);
     long bytes = all == null ? 0 : all.subtreeBytes();
-    long quarter =
-        Math.min(state.settings().dataBudgetBytes(), Heap.DATA_BYTES)
-            / ConfigLimits.DELIVERIES_SHARE
-            / 4;
+    long quarter = capacityBytes / ConfigLimits.DELIVERIES_SHARE / 4;
     return words.stream().filter(word -> bytes < quarter * quarters(word.result())).toList();
   }
 

@@ -354,7 +354,13 @@ public final class DeliveryRecorder implements AutoCloseable {
 
   private Writes.Decision add(State state, Item item, List<DeliveryRecord> words) {
     return DeliveryPages.add(
-        state, item.namespace, item.name, node, words, clockMillis.getAsLong());
+        state,
+        ledger.capacityBytes(),
+        item.namespace,
+        item.name,
+        node,
+        words,
+        clockMillis.getAsLong());
   }
 
   private void written(

@@ -190,9 +190,7 @@ public final class Bodies {
           request.handler(null);
           request.endHandler(null);
           request.exceptionHandler(null);
-          if (request.headers().contains("Prefer")) {
-            budget.release(); // A long poll does not keep its body while it waits.
-          }
+
           emitter.complete(body.getBytes());
         });
     String expect = request.getHeader(HttpHeaderNames.EXPECT);

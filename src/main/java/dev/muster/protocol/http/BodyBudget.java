@@ -8,17 +8,18 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Bounds the large request bodies that a node holds, from their arrival until their response. */
-final class BodyBudget {
+public final class BodyBudget {
   /** Heartbeats, registrations and most items are smaller, and are never rejected. */
   static final int EXEMPT_BYTES = 16 << 10;
 
+  private static final String KEY = BodyBudget.class.getName();
   private static final AtomicLong RESERVED = new AtomicLong();
 
   private final AtomicLong held = new AtomicLong();
 
-  /** Grows this request's reservation. A single body is accepted whatever its size. */
+  /** Grows this request's reservation. An archive counts as at most half of the budget. */
   boolean reserve(RoutingContext context, long bytes) {
-    long more = bytes - held.get();
+    long more = Math.min(bytes, Heap.REQUEST_BODY_BYTES / 2) - held.get();
     if (bytes <= EXEMPT_BYTES || more <= 0) {
       return true;
     }
@@ -26,16 +27,24 @@ final class BodyBudget {
       return false;
     }
     if (held.getAndAdd(more) == 0) {
-      context.addEndHandler(ended -> release());
+      context.put(KEY, this).addEndHandler(ended -> release());
     }
-    if (RESERVED.addAndGet(more) <= Math.max(bytes, Heap.REQUEST_BODY_BYTES)) {
+    if (RESERVED.addAndGet(more) <= Heap.REQUEST_BODY_BYTES) {
       return true;
     }
     release();
     return false;
   }
 
-  void release() {
+  /** Releases early, for a long poll that does not keep its body while it waits. */
+  public static void release(RoutingContext context) {
+    BodyBudget budget = context.get(KEY);
+    if (budget != null) {
+      budget.release();
+    }
+  }
+
+  private void release() {
     RESERVED.addAndGet(-held.getAndSet(0));
   }
 

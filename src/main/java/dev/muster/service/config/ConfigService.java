@@ -1,5 +1,6 @@
 package dev.muster.service.config;
 
+import dev.muster.access.Verb;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.ConfigPages;
@@ -177,7 +178,7 @@ public class ConfigService {
                 .at(state);
           }
           if (release.held().isSealed()) {
-            SecretAccess.requireReveal(call, key);
+            call.require(Verb.REVEAL, key.address());
           }
           Content content =
               options.known().contains(release.revision())

@@ -288,6 +288,8 @@ class EndpointPolicyTest {
     "DELETE, /namespaces/x/locks/a/claims/{session}, force=true, lock.force-release, true",
     "DELETE, /namespaces/x/elections/a/candidates/{session}, force, election.force-release, true",
     "DELETE, /namespaces/x/locks/a/claims/{session}, force=false, lock.delete, false",
+    "POST, /namespaces/x/change-requests/1, action=approve, change-request.approve, true",
+    "POST, /namespaces/x/rollouts/a, promote, rollout.promote, true",
     "POST, /namespaces/x/import, dryRun=true, read, false",
     "PUT, /tree/a, session={session}, node.put, false",
     "PUT, /tree/a, parents=true, node.put, true",
@@ -298,5 +300,7 @@ class EndpointPolicyTest {
     Action action = call(method, path, query).action();
     assertEquals(name, action.auditName());
     assertEquals(always, action.isAlwaysAudited());
+    send(null, method, path, query).then().statusCode(401);
+    assertEquals(action, HttpCalls.call(last.context).operation().action());
   }
 }

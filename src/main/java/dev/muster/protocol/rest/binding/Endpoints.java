@@ -1,5 +1,6 @@
 package dev.muster.protocol.rest.binding;
 
+import dev.muster.protocol.http.Query;
 import dev.muster.protocol.http.RequestPath;
 import dev.muster.service.Action;
 import io.vertx.core.http.HttpServerRequest;
@@ -98,7 +99,18 @@ public class Endpoints {
     boolean read = Set.of("GET", "OPTIONS").contains(method(request));
     return find(request)
         .map(endpoint -> endpoint.method().getAnnotation(Performs.class))
-        .map(Performs::value)
+        .map(performs -> select(performs, Query.ifReadable(request.query())))
         .orElse(read ? Action.READ : Action.UNKNOWN);
+  }
+
+  private static Action select(Performs performs, @Nullable String query) {
+    for (Performs.Variant variant : performs.unless()) {
+      String[] expected = variant.query().split("=", 2);
+      String value = Query.peek(query, expected[0], "false");
+      if (expected.length == 1 ? !value.equals("false") : value.equals(expected[1])) {
+        return variant.action();
+      }
+    }
+    return performs.value();
   }
 }

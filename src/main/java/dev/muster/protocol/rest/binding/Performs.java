@@ -14,4 +14,16 @@ import java.lang.annotation.Target;
 @Target(ElementType.METHOD)
 public @interface Performs {
   Action value();
+
+  /** Other actions that the query selects. The first match wins. */
+  Variant[] unless() default {};
+
+  /**
+   * An action that applies if a parameter is set, as in {@code force} or {@code action=approve}.
+   */
+  @interface Variant {
+    String query();
+
+    Action action();
+  }
 }

@@ -20,6 +20,7 @@ import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.Performs;
+import dev.muster.protocol.rest.binding.Performs.Variant;
 import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.binding.StreamParams;
@@ -181,7 +182,9 @@ public class ElectionsResource {
   @Operation(
       operationId = "resign",
       summary = "Resigns leadership or withdraws a candidate. Operators can force this")
-  @Performs(Action.ELECTION_DELETE)
+  @Performs(
+      value = Action.ELECTION_DELETE,
+      unless = @Variant(query = "force", action = Action.ELECTION_FORCE_RELEASE))
   @Statuses(412)
   public Uni<Versioned<ClaimsReleased>> resign(
       @BeanParam ElectionPath path, @BeanParam ReleaseParams params, @BeanParam Attribution by) {

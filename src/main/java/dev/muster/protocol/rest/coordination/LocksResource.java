@@ -15,6 +15,7 @@ import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.Performs;
+import dev.muster.protocol.rest.binding.Performs.Variant;
 import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.binding.StreamParams;
@@ -214,7 +215,9 @@ public class LocksResource {
       description =
           "`force=true` does not require the session secret, and records `author` and `message`"
               + " in the audit log.")
-  @Performs(Action.LOCK_DELETE)
+  @Performs(
+      value = Action.LOCK_DELETE,
+      unless = @Variant(query = "force", action = Action.LOCK_FORCE_RELEASE))
   @Statuses(412)
   public Uni<Versioned<ClaimsReleased>> releaseLock(
       @BeanParam LocksPath path, @BeanParam ReleaseParams params, @BeanParam Attribution by) {

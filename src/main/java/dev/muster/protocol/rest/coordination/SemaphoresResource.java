@@ -15,6 +15,7 @@ import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.Performs;
+import dev.muster.protocol.rest.binding.Performs.Variant;
 import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.binding.StreamParams;
@@ -165,7 +166,9 @@ public class SemaphoresResource {
   @Operation(
       operationId = "releasePermits",
       summary = "Releases a session's permits or cancels its wait. Operators can force this")
-  @Performs(Action.SEMAPHORE_DELETE)
+  @Performs(
+      value = Action.SEMAPHORE_DELETE,
+      unless = @Variant(query = "force", action = Action.SEMAPHORE_FORCE_RELEASE))
   @Statuses(412)
   public Uni<Versioned<ClaimsReleased>> releasePermits(
       @BeanParam SemaphorePath path, @BeanParam ReleaseParams params, @BeanParam Attribution by) {

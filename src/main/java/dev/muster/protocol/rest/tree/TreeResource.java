@@ -15,6 +15,7 @@ import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.Performs;
+import dev.muster.protocol.rest.binding.Performs.Variant;
 import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.binding.StreamParams;
@@ -179,7 +180,13 @@ public class TreeResource {
   @Operation(
       operationId = "writeNode",
       summary = "Create a node or set its data. Writing identical data changes nothing")
-  @Performs(Action.NODE_PUT)
+  @Performs(
+      value = Action.NODE_PUT,
+      unless = {
+        @Variant(query = "session", action = Action.TRANSIENT_NODE_PUT),
+        @Variant(query = "ttlSeconds", action = Action.TRANSIENT_NODE_PUT),
+        @Variant(query = "sequential", action = Action.TRANSIENT_NODE_PUT)
+      })
   @Accepts({
     ApiHeader.IF_MATCH,
     ApiHeader.IF_ABSENT,

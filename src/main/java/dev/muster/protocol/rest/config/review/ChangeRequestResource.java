@@ -7,6 +7,7 @@ import dev.muster.protocol.http.Numbers;
 import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.MaxBytes;
 import dev.muster.protocol.rest.binding.Performs;
+import dev.muster.protocol.rest.binding.Performs.Variant;
 import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.config.NumberedPageParams;
@@ -132,7 +133,17 @@ public class ChangeRequestResource {
           "`approve`, `unapprove` and `reject` require `approve` permission on each item; `rebase`"
               + " and `publish` require `publish`; `comment` requires either. `reject` and `comment`"
               + " need a `message`. `approve` and `reject` need a `version`.")
-  @Performs(Action.CHANGE_REQUEST_PUBLISH)
+  @Performs(
+      value = Action.CHANGE_REQUEST_PUBLISH,
+      unless = {
+        @Variant(query = "action=approve", action = Action.CHANGE_REQUEST_APPROVE),
+        @Variant(query = "action=unapprove", action = Action.CHANGE_REQUEST_UNAPPROVE),
+        @Variant(query = "action=reject", action = Action.CHANGE_REQUEST_REJECT),
+        @Variant(query = "action=comment", action = Action.CHANGE_REQUEST_COMMENT),
+        @Variant(query = "action=rebase", action = Action.CHANGE_REQUEST_REBASE),
+        @Variant(query = "force", action = Action.CHANGE_REQUEST_FORCE_PUBLISH),
+        @Variant(query = "at", action = Action.CHANGE_REQUEST_SCHEDULE)
+      })
   @Statuses(422)
   public Uni<Versioned<RequestWritten>> advance(
       @BeanParam RequestParams request,

@@ -12,6 +12,7 @@ import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.ClientHeaders;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.Performs;
+import dev.muster.protocol.rest.binding.Performs.Variant;
 import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.protocol.rest.config.ItemChanges;
 import dev.muster.protocol.rest.config.ItemPath;
@@ -113,7 +114,9 @@ public class RolloutResource {
       operationId = "changeRollout",
       summary = "Update or promote a rollout",
       description = "Omitted parameters keep their values.")
-  @Performs(Action.ROLLOUT_CHANGE)
+  @Performs(
+      value = Action.ROLLOUT_CHANGE,
+      unless = @Variant(query = "promote", action = Action.ROLLOUT_PROMOTE))
   @Accepts({ApiHeader.FENCE, ApiHeader.IF_MATCH})
   @Statuses(422)
   public Uni<Versioned<ItemWritten>> change(

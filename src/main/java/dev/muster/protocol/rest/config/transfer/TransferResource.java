@@ -19,6 +19,7 @@ import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.Performs;
+import dev.muster.protocol.rest.binding.Performs.Variant;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.openapi.RawBody;
 import dev.muster.protocol.rest.openapi.Statuses;
@@ -166,7 +167,9 @@ public class TransferResource {
       description =
           "Validates all entries, then publishes each item unless it was changed concurrently."
               + " Send a dry run's `ETag` as `If-Match` to require an unchanged namespace.")
-  @Performs(Action.CONFIG_IMPORT)
+  @Performs(
+      value = Action.CONFIG_IMPORT,
+      unless = @Variant(query = "dryRun", action = Action.TRANSFER_DRY_RUN))
   @RawBody
   @Statuses(422)
   public Uni<Versioned<Transfer>> importArchive(
@@ -190,7 +193,9 @@ public class TransferResource {
       operationId = "copyConfigs",
       summary = "Copy items from another namespace",
       description = "Works like an import. The `ETag` of a dry run covers both namespaces.")
-  @Performs(Action.CONFIG_COPY)
+  @Performs(
+      value = Action.CONFIG_COPY,
+      unless = @Variant(query = "dryRun", action = Action.TRANSFER_DRY_RUN))
   @Statuses(422)
   public Uni<Versioned<Transfer>> copy(
       @RestPath String namespace,
