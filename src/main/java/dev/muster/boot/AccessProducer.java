@@ -7,12 +7,15 @@ import dev.muster.access.Holders;
 import dev.muster.access.RateLimiter;
 import dev.muster.access.Roles;
 import dev.muster.access.SignIns;
+import dev.muster.access.SsoSessions;
 import dev.muster.access.Tokens;
 import dev.muster.access.Users;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.Steps;
+import dev.muster.protocol.http.TrustedProxies;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
+import java.util.List;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jboss.logging.Logger;
 
@@ -52,6 +55,25 @@ class AccessProducer {
   @Singleton
   SignIns signIns(Users users, Ledger ledger, Steps steps) {
     return new SignIns(users, ledger, steps, System::currentTimeMillis);
+  }
+
+  @Produces
+  @Singleton
+  SsoSessions ssoSessions(Steps steps) {
+    return new SsoSessions(steps);
+  }
+
+  @Produces
+  @Singleton
+  TrustedProxies trustedProxies(MusterConfig config) {
+    try {
+      return new TrustedProxies(config.access().trustedProxies().orElse(List.of()));
+    } catch (IllegalArgumentException invalid) {
+      throw new CannotStartException(
+          StartFailures.CONFIGURATION,
+          TrustedProxies.SETTING + ": " + invalid.getMessage(),
+          invalid);
+    }
   }
 
   @Produces

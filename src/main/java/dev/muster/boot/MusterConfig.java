@@ -132,6 +132,9 @@ public interface MusterConfig {
      */
     @WithDefault("none")
     ClientAuth clientCertificates();
+
+    /** The IP addresses and CIDR ranges of the proxies whose X-Forwarded-* headers are used. */
+    Optional<List<String>> trustedProxies();
   }
 
   /**

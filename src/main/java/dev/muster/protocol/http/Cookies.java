@@ -33,6 +33,8 @@ public final class Cookies {
   }
 
   static void clear(RoutingContext context, String name) {
+    // The cookie may date from before the proxy reported a prefix.
+    context.response().addCookie(Cookie.cookie(name, "").setMaxAge(0).setPath("/"));
     add(context, Cookie.cookie(name, "").setMaxAge(0));
   }
 
@@ -42,16 +44,14 @@ public final class Cookies {
   }
 
   private static void add(RoutingContext context, Cookie cookie) {
+    Forwarding forwarding = Forwarding.of(context);
+    // Any peer may ask for Secure, which only restricts its own cookie.
     boolean secure =
-        context.request().isSSL()
-            || "https".equalsIgnoreCase(context.request().getHeader("X-Forwarded-Proto"));
+        Forwarding.clientView(context).request().isSSL()
+            || "https".equalsIgnoreCase(context.request().getHeader(TrustedProxies.PROTO));
+    cookie.setPath(forwarding == null ? "/" : forwarding.prefix());
     context
         .response()
-        .addCookie(
-            cookie
-                .setPath("/")
-                .setHttpOnly(true)
-                .setSameSite(CookieSameSite.STRICT)
-                .setSecure(secure));
+        .addCookie(cookie.setHttpOnly(true).setSameSite(CookieSameSite.STRICT).setSecure(secure));
   }
 }

@@ -32,6 +32,12 @@ public final class HttpCalls {
 
   /** Returns the client's IP address, or an empty string if the connection has none. */
   public static String address(RoutingContext context) {
+    Forwarding forwarding = Forwarding.of(context);
+    return forwarding == null ? peer(context) : forwarding.client();
+  }
+
+  /** Returns the IP address at the other end of the connection, which may be a proxy's. */
+  static String peer(RoutingContext context) {
     var remote = context.request().remoteAddress();
     return remote == null ? "" : String.valueOf(remote.hostAddress());
   }

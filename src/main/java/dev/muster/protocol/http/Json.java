@@ -7,7 +7,6 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.InputCoercionException;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -25,9 +24,7 @@ import dev.muster.service.ServiceException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
-import java.util.Map;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * JSON in and out. Strict on the way in: unknown or repeated fields, texts where numbers belong
@@ -64,8 +61,6 @@ public final class Json {
   /** How Jackson names a place within a message of its own; the source is never shown anyway. */
   private static final Pattern SOURCE =
       Pattern.compile("\\[Source: [^\\]]*; line: (\\d+), column: (\\d+)\\]");
-
-  private static final TypeReference<Map<String, Object>> OBJECT = new TypeReference<>() {};
 
   private Json() {}
 
@@ -128,15 +123,6 @@ public final class Json {
     if (marked) {
       throw new ServiceException(
           ErrorCode.INVALID_JSON, "The request body must be UTF-8 JSON without a byte-order mark.");
-    }
-  }
-
-  /** Reads a stored JSON object of ours; absent if it is none. */
-  public static @Nullable Map<String, Object> decodeStored(byte[] json) {
-    try {
-      return MAPPER.readValue(json, OBJECT);
-    } catch (IOException e) {
-      return null;
     }
   }
 

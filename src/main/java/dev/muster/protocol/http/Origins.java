@@ -5,6 +5,7 @@ import dev.muster.service.ServiceException;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
@@ -41,7 +42,8 @@ final class Origins {
   }
 
   /** Prevents cross-site request forgery. */
-  static void requireSameOrigin(HttpServerRequest request) {
+  static void requireSameOrigin(RoutingContext context) {
+    HttpServerRequest request = context.request();
     HttpMethod method = request.method();
     if (method == HttpMethod.GET || method == HttpMethod.HEAD || method == HttpMethod.OPTIONS) {
       return; // The browser hides the response from the other site.
@@ -49,13 +51,15 @@ final class Origins {
     String site = request.getHeader("Sec-Fetch-Site");
     boolean own =
         site == null
-            ? originMatchesHost(request)
+            ? originMatchesHost(context)
             : site.equals("same-origin") || site.equals("none");
     if (!own) {
       throw new ServiceException(
           ErrorCode.FOREIGN_ORIGIN,
           "Cross-origin requests are not allowed. A proxy in front of Muster must preserve the"
-              + " Host header or send X-Forwarded-Host.");
+              + " Host header, or send X-Forwarded-Host and be listed in "
+              + TrustedProxies.SETTING
+              + ".");
     }
   }
 
@@ -77,7 +81,8 @@ final class Origins {
   }
 
   /** Browsers send an Origin with every write. Other clients need not. */
-  private static boolean originMatchesHost(HttpServerRequest request) {
+  private static boolean originMatchesHost(RoutingContext context) {
+    HttpServerRequest request = context.request();
     String origin = request.getHeader(HttpHeaderNames.ORIGIN);
     if (origin == null) {
       return true;
@@ -88,10 +93,10 @@ final class Origins {
     } catch (IllegalArgumentException malformed) {
       return false;
     }
-    // A page cannot add a header of its choice to what it sends elsewhere.
+    Forwarding forwarding = Forwarding.of(context);
     return authority != null
         && (authority.equalsIgnoreCase(request.getHeader(HttpHeaderNames.HOST))
-            || authority.equalsIgnoreCase(request.getHeader("X-Forwarded-Host")));
+            || (forwarding != null && authority.equalsIgnoreCase(forwarding.host())));
   }
 
   /**

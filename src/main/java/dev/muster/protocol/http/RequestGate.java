@@ -43,12 +43,18 @@ public class RequestGate {
   private final List<HttpProtocol> protocols;
   private final Admittance admittance;
   private final Policy policy;
+  private final TrustedProxies proxies;
 
-  RequestGate(@All List<HttpProtocol> protocols, Admittance admittance, Policy policy) {
+  RequestGate(
+      @All List<HttpProtocol> protocols,
+      Admittance admittance,
+      Policy policy,
+      TrustedProxies proxies) {
     this.protocols =
         protocols.stream().sorted(Comparator.comparing(HttpProtocol::basePath).reversed()).toList();
     this.admittance = admittance;
     this.policy = policy;
+    this.proxies = proxies;
   }
 
   void register(@Observes Filters filters) {
@@ -99,6 +105,10 @@ public class RequestGate {
   }
 
   private void admit(RoutingContext context, HttpProtocol protocol) {
+    Forwarding forwarding = proxies.resolve(HttpCalls.peer(context), context.request().headers());
+    if (forwarding != null) {
+      forwarding.attachTo(context);
+    }
     Address subject = protocol.subject(context);
     Call call = HttpCalls.begin(policy, context);
     if (subject != null) {
@@ -107,7 +117,7 @@ public class RequestGate {
     if (admittance == Admittance.THIS_MACHINE) {
       Origins.requireLocalHost(context.request());
     }
-    Origins.requireSameOrigin(context.request());
+    Origins.requireSameOrigin(context);
     protocol
         .credentials(context)
         .subscribe()

@@ -44,14 +44,17 @@ public class SingleSignOn {
   private final boolean enabled;
   private final OidcAuthenticationMechanism oidc;
   private final IdentityProviderManager identities;
+  private final SsoTokenStore store;
 
   SingleSignOn(
       @ConfigProperty(name = "quarkus.oidc.tenant-enabled") boolean enabled,
       OidcAuthenticationMechanism oidc,
-      IdentityProviderManager identities) {
+      IdentityProviderManager identities,
+      SsoTokenStore store) {
     this.enabled = enabled;
     this.oidc = oidc;
     this.identities = identities;
+    this.store = store;
   }
 
   /**
@@ -75,7 +78,7 @@ public class SingleSignOn {
 
   /** Verifies the request's token or session. The supplier returns its names until it expires. */
   Uni<Supplier<List<Holder>>> verify(RoutingContext context) {
-    return oidc.authenticate(context, identities)
+    return authenticate(context)
         .onItem()
         .ifNull()
         .failWith(SingleSignOn::expired)
@@ -104,21 +107,30 @@ public class SingleSignOn {
           ErrorCode.NOT_FOUND,
           "Single sign-on is not configured on this node. See docs/access.md.");
     }
-    return oidc.authenticate(context, identities)
+    return authenticate(context)
         .onFailure(AuthenticationFailedException.class)
         .recoverWithNull() // An earlier session has expired.
         .flatMap(
             identity ->
                 identity == null
-                    ? oidc.getChallenge(context).map(SingleSignOn::toProvider)
+                    ? oidc.getChallenge(Forwarding.clientView(context))
+                        .map(SingleSignOn::toProvider)
                     : Uni.createFrom().item(toDashboard(context, identity)))
         .onFailure()
         .transform(SingleSignOn::error);
   }
 
-  /** Removes the browser's session cookies. The user stays signed in at the provider. */
-  public static void clearCookies(RoutingContext context) {
-    cookieNames(context).forEach(name -> Cookies.clear(context, name));
+  /** Ends the browser's session. The user stays signed in at the provider. */
+  public Uni<Void> signOut(RoutingContext context) {
+    return store
+        .delete(context)
+        .eventually(() -> cookieNames(context).forEach(name -> Cookies.clear(context, name)));
+  }
+
+  private Uni<SecurityIdentity> authenticate(RoutingContext context) {
+    return store
+        .load(context)
+        .chain(() -> oidc.authenticate(Forwarding.clientView(context), identities));
   }
 
   private static Step toProvider(ChallengeData challenge) {
@@ -165,6 +177,9 @@ public class SingleSignOn {
   private static ServiceException error(Throwable failure) {
     if (failure instanceof ServiceException error) {
       return error;
+    }
+    if (failure.getCause() instanceof ServiceException storeError) {
+      return storeError;
     }
     LOG.debug("Single sign-on failed", failure);
     if (!(failure instanceof AuthenticationException)) {

@@ -64,7 +64,7 @@ public class AuthenticationService {
     }
   }
 
-  static ServiceException notReplicated(long revision) {
+  private static ServiceException notReplicated(long revision) {
     return new ServiceException(
             ErrorCode.REVISION_NOT_REACHED,
             "This node cannot verify your credentials until it reaches revision "

@@ -3,6 +3,7 @@ package dev.muster.protocol.http;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -11,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jose4j.jwk.RsaJsonWebKey;
 import org.jose4j.jwk.RsaJwkGenerator;
@@ -23,12 +25,13 @@ import org.jose4j.lang.JoseException;
  * a token with the claims that it is sent, and a code of the sign-in page is its claims themselves.
  */
 public class OpenIdProvider implements QuarkusTestResourceLifecycleManager {
-  static final String CLIENT = "muster-test";
+  public static final String CLIENT = "muster-test";
   static final String SECRET = "a secret of more than 32 characters";
 
   private final HttpServer server;
   private final RsaJsonWebKey key;
   private final RsaJsonWebKey othersKey;
+  private final Map<String, String> issued = new ConcurrentHashMap<>();
 
   /** Quarkus makes it, once for each run. */
   public OpenIdProvider() throws IOException, JoseException {
@@ -69,7 +72,18 @@ public class OpenIdProvider implements QuarkusTestResourceLifecycleManager {
         });
   }
 
-  private String url() {
+  /** Returns a short code or refresh token that yields these claims and the next refresh token. */
+  public String issue(String claims, String refreshToken) throws JoseException {
+    String code = "code-" + issued.size();
+    String token = sign(key, claims);
+    issued.put(
+        code,
+        JsonObject.of("id_token", token, "access_token", token, "refresh_token", refreshToken)
+            .encode());
+    return code;
+  }
+
+  public String url() {
     return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
@@ -104,6 +118,11 @@ public class OpenIdProvider implements QuarkusTestResourceLifecycleManager {
                 Collectors.toMap(
                     field -> field[0],
                     field -> URLDecoder.decode(field[1], StandardCharsets.UTF_8)));
+    String grant =
+        form.getOrDefault(form.containsKey("code_verifier") ? "code" : "refresh_token", "");
+    if (issued.containsKey(grant)) {
+      return issued.get(grant);
+    }
     if (!form.containsKey("code_verifier") || !form.containsKey("code")) {
       return "{}";
     }

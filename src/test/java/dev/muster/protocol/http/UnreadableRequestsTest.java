@@ -61,7 +61,8 @@ public class UnreadableRequestsTest {
         new RequestGate(
             List.of(new OpenProtocol("/ping"), new OpenProtocol("/body"), new OpenProtocol("/x")),
             Admittance.THIS_MACHINE,
-            null);
+            null,
+            new TrustedProxies(List.of()));
     gate.register(filters);
     gate.register(router);
     router.route().order(-1).handler(filters.getFilters().get(0).getHandler());

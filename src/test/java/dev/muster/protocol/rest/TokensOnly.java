@@ -20,6 +20,8 @@ public class TokensOnly implements QuarkusTestProfile {
         "127.0.0.1",
         "muster.access.tokens-on-loopback",
         "true",
+        "muster.access.trusted-proxies",
+        "127.0.0.0/8",
         "muster.data.dir",
         "target/test-data/${test.fork:0}/tokens-only",
         "muster.secrets.keys",

@@ -128,10 +128,11 @@ public class AccessResource {
   @Performs(Action.SIGN_OUT)
   public Uni<Versioned<CallerInfo>> signOut() {
     RoutingContext context = context();
-    SingleSignOn.clearCookies(context);
+
     return signIns
         .signOut(call(), Objects.requireNonNullElse(Cookies.session(context), ""))
-        .invoke(() -> Cookies.clearSession(context));
+        .invoke(() -> Cookies.clearSession(context))
+        .call(() -> singleSignOn.signOut(context));
   }
 
   @GET

@@ -8,7 +8,6 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.notNullValue;
 import static org.hamcrest.Matchers.nullValue;
-import static org.hamcrest.Matchers.startsWith;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -41,6 +40,9 @@ class AuditResourceTest {
   private static final String API = Http.API;
   private static final AtomicInteger NAMES = new AtomicInteger();
 
+  /** Audited failures are limited per address, and other tests share this server. */
+  private static final String CLIENT = "192.0.2.7";
+
   @ConfigProperty(name = "muster.data.dir")
   Path data;
 
@@ -57,8 +59,12 @@ class AuditResourceTest {
     as(admin).put(API + "/namespaces/" + namespace).then().statusCode(201);
   }
 
+  private static RequestSpecification anonymous() {
+    return given().header("X-Forwarded-For", CLIENT);
+  }
+
   private static RequestSpecification as(String token) {
-    return given().header("Authorization", "Bearer " + token);
+    return anonymous().header("Authorization", "Bearer " + token);
   }
 
   private String item(String name) {
@@ -104,7 +110,7 @@ class AuditResourceTest {
         .body("records[0].kind", equalTo("token"))
         .body("records[0].author", equalTo("jane"))
         .body("records[0].message", equalTo("rotated"))
-        .body("records[0].from", startsWith("127."))
+        .body("records[0].from", equalTo(CLIENT))
         .body("records[0].action", equalTo("config.put"))
         .body("records[0].subject", equalTo(subject("web/db.properties")))
         .body("records[0].outcome", equalTo("done"))
@@ -191,7 +197,7 @@ class AuditResourceTest {
   @Test
   void tellsOfReadsOnlyIfTheyAreRefused() {
     as(admin).get(item("x")).then().statusCode(404);
-    given().get(item("x")).then().statusCode(401);
+    anonymous().get(item("x")).then().statusCode(401);
     records().body("records", hasSize(1));
     as("muster_admin_" + "0".repeat(40)).get(item("x")).then().statusCode(401);
     records()
@@ -205,7 +211,7 @@ class AuditResourceTest {
   void tellsOfSignInsAndNeverATokensSecret() throws IOException {
     String name = namespace + "-browser";
     String token = reader(name);
-    given()
+    anonymous()
         .contentType(ContentType.JSON)
         .body("{\"token\":\"" + token + "\"}")
         .post(API + "/access/session")
@@ -233,7 +239,7 @@ class AuditResourceTest {
         .put(API + "/access/users/" + name)
         .then()
         .statusCode(201);
-    given()
+    anonymous()
         .contentType(ContentType.JSON)
         .body("{\"name\":\"" + name + "\",\"password\":\"" + guess + "\"}")
         .post(API + "/access/session")
