@@ -13,6 +13,7 @@
 
   <modules>
     <module>muster</module>
+    <module>openapi</module>
     <module>kafka</module>
     <module>dubbo</module>
     <module>hadoop</module>

@@ -1,5 +1,6 @@
 package dev.muster.protocol.zookeeper;
 
+import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -48,6 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * on with {@code -Dmuster.differential.from=4711}; and {@code
  * -Dmuster.differential.address=host:port} judges a server that runs already.
  */
+@Tag("extended")
 class DifferentialTest {
   private static final int STEPS = 60;
 

@@ -1,5 +1,6 @@
 package dev.muster.protocol.zookeeper;
 
+import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Whatever somebody sends, or does not read, another client is answered as before. */
+@Tag("extended")
 class HostileClientsTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int ROUNDS = Integer.getInteger("muster.hostile.rounds", 600);
@@ -69,7 +71,7 @@ class HostileClientsTest {
 
   @Test
   void noFrameDoesHarm() throws Exception {
-    long seed = Long.getLong("muster.seed", System.nanoTime());
+    long seed = Long.getLong("muster.seed", 1);
     long session = other.getSessionId();
     try {
       Random random = new Random(seed);

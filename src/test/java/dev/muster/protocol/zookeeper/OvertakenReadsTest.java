@@ -1,5 +1,6 @@
 package dev.muster.protocol.zookeeper;
 
+import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -86,6 +87,7 @@ class OvertakenReadsTest {
 
   /** Some clients do not wait for any answer then. */
   @Test
+  @Tag("extended")
   void aSessionEndsAlsoIfItsClientIsGoneBeforeTheAnswers() throws Exception {
     long session = client.getSessionId();
     door.ledger.holdBack();

@@ -1,5 +1,6 @@
 package dev.muster.protocol.zookeeper;
 
+import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -22,6 +23,7 @@ import org.apache.zookeeper.proto.ConnectRequest;
 import org.junit.jupiter.api.Test;
 
 /** A node without a majority, and clients that are content with that or are not. */
+@Tag("extended")
 class ReadOnlyTest {
   private static final long PATIENCE_SECONDS = 30;
   private static final int TIMEOUT_MILLIS = 10_000;

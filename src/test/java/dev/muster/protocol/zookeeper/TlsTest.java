@@ -1,5 +1,6 @@
 package dev.muster.protocol.zookeeper;
 
+import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** ZooKeeper's own client over TLS; what roles make of certificates is tested with REST's. */
+@Tag("extended")
 class TlsTest {
   private static final String SERVER = "ip:127.0.0.1";
   private static final String CLIENT = "dns:payment.shop";

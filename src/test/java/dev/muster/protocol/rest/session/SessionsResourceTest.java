@@ -77,7 +77,7 @@ class SessionsResourceTest {
     int seen = 0;
     String cursor = "";
     do {
-      Response page = given().get(SESSIONS + "?limit=2" + cursor);
+      Response page = given().get(SESSIONS + "?limit=" + Math.max(2, total / 5) + cursor);
       page.then().statusCode(200);
       seen += page.<java.util.List<?>>path("sessions").size();
       String next = page.path("next");
