@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,11 +19,30 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares the packaged OpenAPI document with that of the last release. */
 class ReleasedApiIT {
+  /** Changes that look breaking but reject no request that the release accepted. */
+  private static final Set<String> REVIEWED =
+      Set.of(
+          // The release required these fields too, but did not document it.
+          "changePassword body: requires more fields",
+          "createToken body: requires more fields",
+          "putUser body: requires more fields",
+          // The new patterns accept longer names and more characters.
+          "bulkInstances body register[] service: pattern changed",
+          "bulkInstances body register[] id: pattern changed",
+          "bulkInstances body renew[] service: pattern changed",
+          "bulkInstances body renew[] id: pattern changed",
+          "bulkInstances body deregister[] service: pattern changed",
+          "bulkInstances body deregister[] id: pattern changed");
+
   @Test
   void hasNoBreakingChanges() throws IOException {
     JsonNode current =
         ReleasedData.JSON.readTree(Path.of("target", "openapi", "openapi.json").toFile());
-    assertEquals("", String.join("\n", OpenApiChanges.breaking(released(), current)));
+    assertEquals(
+        List.of(),
+        OpenApiChanges.breaking(released(), current).stream()
+            .filter(change -> !REVIEWED.contains(change))
+            .toList());
   }
 
   @ParameterizedTest

@@ -37,8 +37,8 @@ class ReleasedDataIT {
       assertFalse(expected.isEmpty());
       assertAll(
           expected.properties().stream()
-// This message is computed, not stored, and its wording may change.
-.filter(value -> !value.getKey().endsWith(" /why"))
+              // This message is computed, not stored, and its wording may change.
+              .filter(value -> !value.getKey().endsWith(" /why"))
               .map(
                   value ->
                       () ->

@@ -7,6 +7,7 @@ import dev.muster.protocol.rest.binding.JsonBodyReader.Component;
 import io.quarkus.smallrye.openapi.OpenApiFilter;
 import jakarta.ws.rs.Path;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.eclipse.microprofile.openapi.models.Operation;
 import org.eclipse.microprofile.openapi.models.PathItem;
 import org.eclipse.microprofile.openapi.models.media.MediaType;
 import org.eclipse.microprofile.openapi.models.media.Schema;
+import org.eclipse.microprofile.openapi.models.parameters.Parameter;
 import org.eclipse.microprofile.openapi.models.responses.APIResponse;
 import org.jboss.jandex.ClassInfo;
 import org.jboss.jandex.IndexView;
@@ -67,12 +69,28 @@ public class OpenApiDocument implements OASFilter {
         path.setHEAD(OperationDocs.head(path.getGET()));
       }
     }
+    document.getPaths().getPathItems().forEach(OpenApiDocument::orderParameters);
     List.copyOf(components.getSchemas().keySet()).stream()
         .filter(name -> name.matches(INTERNAL_TYPES))
         .forEach(components::removeSchema);
     SharedComponents.addTo(components);
     document.addSecurityRequirement(
         OASFactory.createSecurityRequirement().addScheme(SharedComponents.BEARER));
+  }
+
+  /** Puts path parameters first, in path order, because generated clients take them by position. */
+  private static void orderParameters(String template, PathItem path) {
+    Comparator<Parameter> order =
+        Comparator.comparingInt(
+            each ->
+                each.getIn() == Parameter.In.PATH
+                    ? template.indexOf("{" + each.getName() + "}")
+                    : template.length());
+    for (Operation operation : path.getOperations().values()) {
+      if (operation.getParameters() != null) {
+        operation.setParameters(operation.getParameters().stream().sorted(order).toList());
+      }
+    }
   }
 
   private static String operationId(Endpoint endpoint) {
