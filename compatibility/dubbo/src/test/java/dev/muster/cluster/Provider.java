@@ -1,5 +1,6 @@
 package dev.muster.cluster;
 
+import java.util.HashMap;
 import java.util.Map;
 import org.apache.dubbo.config.ApplicationConfig;
 import org.apache.dubbo.config.ProtocolConfig;
@@ -47,7 +48,8 @@ final class Provider {
   static RegistryConfig registry(String address, String mode) {
     RegistryConfig registry = new RegistryConfig(address);
     registry.setRegisterMode(mode);
-    registry.setSession(SESSION_MILLIS);
+    // As a parameter, it also reaches the config center, which opens the shared connection.
+    registry.setParameters(new HashMap<>(Map.of("session", Integer.toString(SESSION_MILLIS))));
     return registry;
   }
 }
