@@ -1,9 +1,9 @@
 import { useQuery } from "@tanstack/react-query";
 import { call, get, getAll, type Schemas } from "../api/http";
 
-export type Token = Schemas["KnownToken"];
-export type User = Schemas["KnownUser"];
-export type Role = Schemas["KnownRole"];
+export type Token = Schemas["TokenInfo"];
+export type User = Schemas["UserInfo"];
+export type Role = Schemas["RoleInfo"];
 
 const HOLDERS_MAX = 10_000;
 
@@ -82,7 +82,7 @@ export function useDecision(token: string, user: string, verb: string, on: strin
   return useQuery({
     queryKey: ["access", "can", token, user, verb, on],
     queryFn: ({ signal }) =>
-      get<Schemas["Decided"]>("access/can", { query: { token, user, verb, on }, signal }),
+      get<Schemas["AccessDecision"]>("access/can", { query: { token, user, verb, on }, signal }),
     enabled: on.startsWith("/"),
     meta: { watches: ["/muster/access"] },
   });

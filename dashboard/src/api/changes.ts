@@ -4,7 +4,7 @@ import type { Schemas } from "./http";
 export type ConfigChange = Schemas["RecentChange"];
 export type ChangePage = Schemas["RecentChangePage"];
 
-type Release = Pick<Schemas["ReleaseLine"], "action" | "release" | "origin">;
+type Release = Pick<Schemas["ReleaseSummary"], "action" | "release" | "origin">;
 
 /** What a release did, for lists of releases: "created", "rolled back to release 3". */
 export function describeRelease(change: Release): string {

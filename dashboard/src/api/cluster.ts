@@ -4,8 +4,8 @@ import { useCan } from "./permissions";
 import { every } from "./queries";
 
 /** How a member does, as it says itself. */
-export type NodeFigures = Schemas["NodeShown"];
-export type AllNodes = Schemas["NodesShown"];
+export type NodeFigures = Schemas["ClusterNode"];
+export type AllNodes = Schemas["ClusterNodeList"];
 
 export type ClusterStatus = Schemas["ClusterStatus"] & {
   /** What the members say themselves; absent until they were asked. */

@@ -2,7 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { call, get, type Schemas } from "./http";
 
 /** The current user, their grants, and the node's authentication mode. */
-export type Caller = Schemas["Caller"];
+export type Caller = Schemas["CallerInfo"];
 
 export const ME = "me";
 

@@ -24,7 +24,7 @@ function matches(pattern: string, segment: string): boolean {
 }
 
 /** Evaluates grants the way the server's `Rights` does. */
-export function permissionsOf(grants: readonly Schemas["KnownGrant"][]): Permissions {
+export function permissionsOf(grants: readonly Schemas["GrantInfo"][]): Permissions {
   const check = (verb: Verb, resource: string, orBelow: boolean) => {
     const segments = segmentsOf(resource);
     return grants.some(

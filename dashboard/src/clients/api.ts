@@ -2,9 +2,9 @@ import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { get, type Schemas } from "../api/http";
 import { every } from "../api/queries";
 
-export type Client = Schemas["ClientShown"];
+export type Client = Schemas["ClientStatus"];
 /** Something that a client keeps up with: an item, all items under a prefix, or a service. */
-export type Follows = Schemas["FollowedByClient"];
+export type Follows = Schemas["ClientSubscription"];
 
 const POLLED_MILLIS = 3_000;
 const SHOWN_MAX = 200;
@@ -14,7 +14,7 @@ export function useClients(search: string, behind: boolean) {
   return useQuery({
     queryKey: ["clients", search, behind],
     queryFn: ({ signal }) =>
-      get<Schemas["ClientsShown"]>("clients", {
+      get<Schemas["ClientList"]>("clients", {
         query: { limit: SHOWN_MAX, search, behind: behind || undefined },
         signal,
       }),

@@ -18,7 +18,7 @@ import { inUnit, toBytes, UNITS, type Unit } from "./units";
 
 interface Props {
   readonly status: ClusterStatus;
-  readonly settings: Schemas["ClusterSettings"];
+  readonly settings: Schemas["ClusterSettingsInfo"];
   readonly onClose: () => void;
 }
 

@@ -8,13 +8,13 @@ import { verdictOf } from "./compare";
 export function useSettings() {
   return useQuery({
     queryKey: ["cluster", "settings"],
-    queryFn: ({ signal }) => get<Schemas["ClusterSettings"]>("cluster/settings", { signal }),
+    queryFn: ({ signal }) => get<Schemas["ClusterSettingsInfo"]>("cluster/settings", { signal }),
     refetchInterval: every(15_000),
   });
 }
 
 /** @param seen what somebody looked at before; nothing newer is replaced */
-export function useSetBudget(seen: Schemas["ClusterSettings"]) {
+export function useSetBudget(seen: Schemas["ClusterSettingsInfo"]) {
   const client = useQueryClient();
   return useMutation({
     mutationFn: (dataBudgetBytes: number) =>

@@ -14,9 +14,9 @@ import { withItem, type ItemPages } from "./pages";
 import { showWarnings } from "./warnings";
 
 export type { Item } from "./pages";
-export type Release = Schemas["ReleaseLine"];
-export type Gone = Schemas["HistoryLine"];
-export type RolloutLine = Schemas["RolloutLine"];
+export type Release = Schemas["ReleaseSummary"];
+export type Gone = Schemas["HistorySummary"];
+export type RolloutLine = Schemas["RolloutSummary"];
 
 const PAGE = 1_000;
 /** More changes at once than these are not looked up one by one. */
@@ -106,7 +106,7 @@ function useChangedItems(namespace: string, filter: Filter, queryKey: readonly u
   }, [stream, client, namespace, prefix, search, searchContent, label, queryKey]);
 }
 
-export type Child = Schemas["NodeLine"];
+export type Child = Schemas["NodeSummary"];
 
 export interface Folder {
   readonly children: readonly Child[];
@@ -151,7 +151,7 @@ export function useNewest(namespace: string, name: string, revision: number, wan
     queryFn: async ({ signal }) => {
       await settled(signal);
       const path = pathIn(namespace, `history/${encodePath(name)}`);
-      const history = await get<Schemas["History"]>(path, { query: { limit: 1 }, signal });
+      const history = await get<Schemas["ReleasePage"]>(path, { query: { limit: 1 }, signal });
       return history.releases[0] ?? null;
     },
     enabled: wanted,

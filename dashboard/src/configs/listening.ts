@@ -4,7 +4,7 @@ import { pathIn } from "../api/namespaces";
 import { every } from "../api/queries";
 import { prefixOf } from "./names";
 
-export type Line = Schemas["Listened"];
+export type Line = Schemas["WatchedItem"];
 
 export interface Listening {
   /** Who follows an item by its name. */
@@ -42,7 +42,7 @@ export function useListening(namespace: string, prefix: string): Listening | und
         // In the order of names, a prefix comes before all that begins with it.
         ...prefixesAbove(prefix).map(async (each) => {
           const query = { prefix: each, limit: 1 };
-          const { items } = await get<Schemas["ListenedItems"]>(path, { query, signal });
+          const { items } = await get<Schemas["WatchedItemPage"]>(path, { query, signal });
           return items.filter(({ name }) => name === each);
         }),
       ]);

@@ -12,7 +12,7 @@ import { resourceOf } from "./kinds";
 import { ThingScreen, type PageOf } from "./ThingScreen";
 
 export function BarrierPage(of: PageOf) {
-  const barrier = useThing<Schemas["BarrierShown"]>(of.namespace, "barriers", of.name);
+  const barrier = useThing<Schemas["BarrierStatus"]>(of.namespace, "barriers", of.name);
   const resource = resourceOf(of.namespace, "barriers", of.name);
   const [lifting, setLifting] = useState(false);
   const raising = useMutation({ mutationFn: () => call("PUT", resource) });

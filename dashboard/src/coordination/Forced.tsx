@@ -5,7 +5,7 @@ import { When } from "../ui/time";
 import { Section } from "./Section";
 
 /** What operators took away by force, and why: from the audit trail. */
-export function Forced({ records }: { records: readonly Schemas["ActShown"][] }) {
+export function Forced({ records }: { records: readonly Schemas["AuditEvent"][] }) {
   if (records.length === 0) return null;
   return (
     <Section title="Forced releases">

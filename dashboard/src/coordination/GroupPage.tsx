@@ -14,7 +14,7 @@ const LISTED_MAX = 200;
 
 /** Who works together now, and what each says of itself. */
 export function GroupPage(of: PageOf) {
-  const group = useThing<Schemas["GroupShown"]>(of.namespace, "groups", of.name, LISTED_MAX);
+  const group = useThing<Schemas["GroupDetail"]>(of.namespace, "groups", of.name, LISTED_MAX);
   return (
     <ThingScreen
       of={of}

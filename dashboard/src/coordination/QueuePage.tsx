@@ -13,7 +13,7 @@ import { nodeOf } from "./kinds";
 import { Nothing } from "./Section";
 import { ThingScreen, type PageOf } from "./ThingScreen";
 
-type ItemLine = Schemas["QueueShown"]["items"][number];
+type ItemLine = Schemas["QueueDetail"]["items"][number];
 
 const LISTED_MAX = 1_000;
 
@@ -48,7 +48,7 @@ const COLUMNS: readonly Column<ItemLine>[] = [
 
 /** The items of a queue, the oldest first, and who works on them. */
 export function QueuePage(of: PageOf) {
-  const queue = useThing<Schemas["QueueShown"]>(of.namespace, "queues", of.name, LISTED_MAX);
+  const queue = useThing<Schemas["QueueDetail"]>(of.namespace, "queues", of.name, LISTED_MAX);
   return (
     <ThingScreen
       of={of}

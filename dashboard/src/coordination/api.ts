@@ -41,7 +41,7 @@ export function useForced(namespace: string, kind: Kind, name: string) {
     queryKey: ["coordination", "audit"],
     enabled: useCan("admin", "/audit"),
     queryFn: async ({ signal }) =>
-      (await get<Schemas["ActPage"]>("audit/acts", { signal, query: { limit: AUDITED_MAX } }))
+      (await get<Schemas["AuditEventPage"]>("audit/acts", { signal, query: { limit: AUDITED_MAX } }))
         .records,
     select: (records) =>
       records.filter(({ subject }) => subject === `namespaces/${namespace}/${kind}/${name}`),

@@ -37,49 +37,49 @@ function State({ yes, on, off }: { yes: boolean; on: string; off: string }) {
 
 const COLUMNS = {
   locks: [
-    column<Schemas["LockLine"]>("State", ({ held }) => <State yes={held} on="held" off="free" />),
-    { ...column<Schemas["LockLine"]>("Holders", ({ holders }) => whole(holders)), wideOnly: true },
-    column<Schemas["LockLine"]>("Waiting", ({ waiters }) => <Waiting count={waiters} />),
+    column<Schemas["SyncSummary"]>("State", ({ held }) => <State yes={held} on="held" off="free" />),
+    { ...column<Schemas["SyncSummary"]>("Holders", ({ holders }) => whole(holders)), wideOnly: true },
+    column<Schemas["SyncSummary"]>("Waiting", ({ waiters }) => <Waiting count={waiters} />),
   ],
   elections: [
-    column<Schemas["ElectionLine"]>("State", ({ held }) => (
+    column<Schemas["SyncSummary"]>("State", ({ held }) => (
       <State yes={held} on="has a leader" off="no leader" />
     )),
-    column<Schemas["ElectionLine"]>("Candidates", ({ waiters }) => whole(waiters)),
+    column<Schemas["SyncSummary"]>("Candidates", ({ waiters }) => whole(waiters)),
   ],
   semaphores: [
-    column<Schemas["SemaphoreLine"]>("Free", ({ free, permits }) => (
+    column<Schemas["SemaphoreSummary"]>("Free", ({ free, permits }) => (
       <>
         {whole(free)} <span className="muster-subtle">of {whole(permits)}</span>
       </>
     )),
     {
-      ...column<Schemas["SemaphoreLine"]>("Holders", ({ holders }) => whole(holders)),
+      ...column<Schemas["SemaphoreSummary"]>("Holders", ({ holders }) => whole(holders)),
       wideOnly: true,
     },
-    column<Schemas["SemaphoreLine"]>("Waiting", ({ waiters }) => <Waiting count={waiters} />),
+    column<Schemas["SemaphoreSummary"]>("Waiting", ({ waiters }) => <Waiting count={waiters} />),
   ],
   counters: [
     column<Counter>("Value", ({ value }) => grouped(value), "minmax(6rem, 16rem)"),
     column<Counter>("Revision", ({ revision }) => whole(revision)),
   ],
   queues: [
-    column<Schemas["QueueLine"]>("Items", ({ length }) => whole(length)),
-    column<Schemas["QueueLine"]>("Held", ({ held }) => whole(held)),
+    column<Schemas["QueueSummary"]>("Items", ({ length }) => whole(length)),
+    column<Schemas["QueueSummary"]>("Held", ({ held }) => whole(held)),
   ],
-  groups: [column<Schemas["GroupLine"]>("Members", ({ members }) => whole(members))],
+  groups: [column<Schemas["GroupSummary"]>("Members", ({ members }) => whole(members))],
   barriers: [
-    column<Schemas["BarrierShown"]>(
+    column<Schemas["BarrierStatus"]>(
       "Raised",
       ({ sinceMillis }) => sinceMillis !== undefined && <When at={sinceMillis} />,
       "minmax(6rem, 12rem)",
     ),
   ],
   "double-barriers": [
-    column<Schemas["DoubleBarrierLine"]>("State", ({ open }) => (
+    column<Schemas["DoubleBarrierSummary"]>("State", ({ open }) => (
       <State yes={open} on="open" off="waiting" />
     )),
-    column<Schemas["DoubleBarrierLine"]>("Members", ({ members, needed }) => (
+    column<Schemas["DoubleBarrierSummary"]>("Members", ({ members, needed }) => (
       <>
         {whole(members)} <span className="muster-subtle">of {whole(needed)}</span>
       </>

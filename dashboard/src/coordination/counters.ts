@@ -2,7 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { call, getBytes, type Options, type Schemas } from "../api/http";
 import { nodeOf, resourceOf } from "./kinds";
 
-export type Counter = Omit<Schemas["CounterShown"], "value"> & {
+export type Counter = Omit<Schemas["CounterValue"], "value"> & {
   /** A whole number of 64 bits, as text: those beyond 2^53 would be rounded. */
   readonly value: string;
 };

@@ -30,7 +30,7 @@ export interface Sync {
   readonly waitersTotal: number;
   readonly revision: number;
   readonly lockDelaySeconds: number;
-  readonly keptBack: readonly Schemas["KeptBack"][];
+  readonly keptBack: readonly Schemas["LockDelay"][];
   readonly permits?: number;
   readonly free?: number;
 }

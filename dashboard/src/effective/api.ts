@@ -4,7 +4,7 @@ import { pathIn } from "../api/namespaces";
 import { useLater } from "../ui/useLater";
 
 export type Configuration = Schemas["Configuration"];
-export type Property = Schemas["PropertyLine"];
+export type Property = Schemas["EffectiveProperty"];
 export type Keys = Schemas["Keys"];
 
 /** Who a configuration is for. */

@@ -8,7 +8,7 @@ import { useActs } from "./api";
 import { lineOf } from "./facts";
 import { More } from "./More";
 
-type Act = Schemas["ActShown"];
+type Act = Schemas["AuditEvent"];
 
 /** Who took something away from its holder, or changed who gets in: from where and why. */
 export function AdminActions() {

@@ -42,7 +42,7 @@ export function useActs() {
   return useInfiniteQuery({
     queryKey: ["events", "acts"],
     queryFn: ({ signal, pageParam }) =>
-      get<Schemas["ActPage"]>("audit/acts", { query: { limit: PAGE, cursor: pageParam }, signal }),
+      get<Schemas["AuditEventPage"]>("audit/acts", { query: { limit: PAGE, cursor: pageParam }, signal }),
     initialPageParam: undefined as string | undefined,
     getNextPageParam: (page) => page.next,
     meta: { watches: ["/muster/audit/records"] },
@@ -118,7 +118,7 @@ export function useRelease(story: Story, enabled: boolean) {
     enabled: enabled && more !== undefined,
     queryFn: async ({ signal }) => {
       const { item, release } = more as Extract<More, { of: "release" }>;
-      const page = await get<Schemas["History"]>(
+      const page = await get<Schemas["ReleasePage"]>(
         pathIn(story.namespace, `history/${encodePath(item)}`),
         { query: { limit: 1, before: release + 1 }, signal },
       );

@@ -12,7 +12,7 @@ export interface Alert {
   readonly link?: { readonly name: string; readonly to: string };
 }
 
-type Disk = Pick<Schemas["NodeShown"], "name" | "diskBytes" | "diskFreeBytes">;
+type Disk = Pick<Schemas["ClusterNode"], "name" | "diskBytes" | "diskFreeBytes">;
 
 const SEVERITIES = ["danger", "warning", "info"] as const;
 const BUDGET_HIGH = 0.8;

@@ -11,16 +11,16 @@ import { pathIn } from "../api/namespaces";
 import { resourceIn, useCan, type Verb } from "../api/permissions";
 import { every } from "../api/queries";
 
-export type ServiceLine = Schemas["ServiceLine"];
+export type ServiceLine = Schemas["ServiceSummary"];
 export type Settings = Schemas["Service"];
 export type Weight = Schemas["Weight"];
-export type Instance = Schemas["Instance"];
+export type Instance = Schemas["ServiceInstance"];
 export type InstanceDetail = Schemas["InstanceDetail"];
 export type Health = Instance["health"];
 export type Protection = Schemas["Protection"];
 export type Subscriber = Schemas["Subscriber"];
-export type Subscribers = Schemas["Subscribers"];
-export type Drain = Schemas["Drain"];
+export type Subscribers = Schemas["SubscriberList"];
+export type Drain = Schemas["DrainStatus"];
 export type Zone = Schemas["Zone"];
 export type Host = Schemas["Host"];
 
@@ -194,10 +194,10 @@ export function useHosts() {
 
 export async function beginMaintenance(address: string, reason: string) {
   const path = `hosts/${encodeURIComponent(address)}/maintenance`;
-  return (await call<Schemas["Told"]>("PUT", path, { body: { reason } })).data;
+  return (await call<Schemas["MaintenanceChanged"]>("PUT", path, { body: { reason } })).data;
 }
 
 export async function endMaintenance(address: string) {
   const path = `hosts/${encodeURIComponent(address)}/maintenance`;
-  return (await call<Schemas["Told"]>("DELETE", path)).data;
+  return (await call<Schemas["MaintenanceChanged"]>("DELETE", path)).data;
 }

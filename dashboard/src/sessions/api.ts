@@ -2,7 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { get, getAll, type Schemas } from "../api/http";
 import { every } from "../api/queries";
 
-export type Session = Schemas["Session"];
+export type Session = Schemas["SessionSummary"];
 export type SessionDetail = Schemas["SessionDetail"];
 
 const SESSIONS_MAX = 50_000;

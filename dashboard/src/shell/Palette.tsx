@@ -38,7 +38,7 @@ function useNamed(namespace: string, words: string) {
       const options = { query: { search: words, limit: FOUND_MAX }, max: FOUND_MAX, signal };
       // A page may have looked through thousands in vain.
       const [services, items] = await Promise.all([
-        visible(getAll<Schemas["ServiceLine"]>(`${at}/services`, "services", options)),
+        visible(getAll<Schemas["ServiceSummary"]>(`${at}/services`, "services", options)),
         visible(getAll<Schemas["Item"]>(`${at}/configs`, "items", options)),
       ]);
       return [

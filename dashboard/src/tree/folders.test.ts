@@ -8,7 +8,7 @@ let names: string[];
 let asked: (string | undefined)[];
 let folders: Folders;
 
-function line(name: string): Schemas["NodeLine"] {
+function line(name: string): Schemas["NodeSummary"] {
   return { name, kind: "persistent", modifiedRevision: 1, version: 0, bytes: 0, children: 0 };
 }
 

@@ -1,7 +1,7 @@
 import { ApiProblem, type Schemas } from "../api/http";
 import type { TreeEvent } from "../api/live";
 
-export type NodeLine = Schemas["NodeLine"];
+export type NodeLine = Schemas["NodeSummary"];
 type NodeChildren = Schemas["NodeChildren"];
 
 /** Some children in a row, as one request answered them. */

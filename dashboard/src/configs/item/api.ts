@@ -20,14 +20,14 @@ import { showWarnings } from "../warnings";
 import { decodeItem, EDITED_MAX, encode, NOTHING, type Content } from "./content";
 import type { Draft } from "./drafts";
 
-export type Release = Schemas["ReleaseLine"];
-export type ChangedKey = Schemas["Key"];
+export type Release = Schemas["ReleaseSummary"];
+export type ChangedKey = Schemas["PropertyDiff"];
 export type Metadata = Pick<Release, "owner" | "description" | "labels">;
 
 export type Difference = Schemas["Diff"];
 
 /** What is wrong with a content, or with one of the items that a schema would cover. */
-export type Problem = Schemas["Fault"] & { readonly item?: string };
+export type Problem = Schemas["ValidationError"] & { readonly item?: string };
 
 export interface ItemId {
   readonly namespace: string;
@@ -66,7 +66,7 @@ function releasesOf(id: ItemId) {
     queryKey: ["configs", "releases", id.namespace, id.name],
     queryFn: async ({ signal }) => {
       try {
-        const history = await get<Schemas["History"]>(pathOf("history", id), {
+        const history = await get<Schemas["ReleasePage"]>(pathOf("history", id), {
           signal,
           query: { limit: RELEASES_MAX },
         });

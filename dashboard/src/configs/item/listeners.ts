@@ -4,7 +4,7 @@ import { every } from "../../api/queries";
 import { pathOf, type ItemId } from "./api";
 
 export type Listener = Schemas["Listener"];
-export type Listeners = Schemas["ItemListened"];
+export type Listeners = Schemas["ListenerList"];
 
 const WATCHED_MILLIS = 3_000;
 const COUNTED_MILLIS = 10_000;

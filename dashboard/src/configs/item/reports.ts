@@ -3,7 +3,7 @@ import { get, type Schemas } from "../../api/http";
 import { pathOf, segmentOf, type ItemId, type Release } from "./api";
 
 export type ReportPage = Schemas["ReportPage"];
-export type Report = Schemas["ReportLine"];
+export type Report = Schemas["ClientReport"];
 export type Reached = ReportPage["revisions"][number];
 
 const PAGE = 100;

@@ -6,8 +6,8 @@ import { pathOf, segmentOf, type ItemId } from "./api";
 import { encode } from "./content";
 import type { Draft } from "./drafts";
 
-export type Rollout = Schemas["RolloutShown"];
-export type Report = Schemas["ReportLine"];
+export type Rollout = Schemas["RolloutDetail"];
+export type Report = Schemas["ClientReport"];
 
 /** Of those who could not apply a content, so many are named. */
 const FAILURES_MAX = 20;

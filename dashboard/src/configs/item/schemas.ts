@@ -3,7 +3,7 @@ import { call, getAll, getBytes, type Schemas } from "../../api/http";
 import { pathIn } from "../../api/namespaces";
 import { pathOf, type ItemId } from "./api";
 
-export type SchemaLine = Schemas["SchemaLine"];
+export type SchemaLine = Schemas["SchemaSummary"];
 
 const SCHEMAS_MAX = 10_000;
 

@@ -5,12 +5,12 @@ import { useMe } from "../../api/me";
 import { AUTHOR, useStored } from "../../ui/stored";
 import { showWarnings } from "../warnings";
 
-export type Request = Schemas["RequestLine"];
-export type RequestDetail = Schemas["RequestShown"];
+export type Request = Schemas["RequestSummary"];
+export type RequestDetail = Schemas["RequestDetail"];
 export type RequestedItem = Schemas["RequestedItem"];
 
 /** A proposed change to one item. */
-export type Wish = Schemas["WantedItem"];
+export type Wish = Schemas["ProposedChange"];
 
 /** Only the newest requests are listed. */
 const REQUESTS_MAX = 500;

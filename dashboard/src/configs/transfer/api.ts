@@ -2,7 +2,7 @@ import { ApiProblem, call, type Schemas } from "../../api/http";
 import { AUTHOR } from "../../ui/stored";
 
 export type Transfer = Schemas["Transfer"];
-export type Step = Schemas["Step"];
+export type Step = Schemas["TransferStep"];
 
 /** An import or a copy, as it is asked for: first only to be told what it would do. */
 export interface Order {

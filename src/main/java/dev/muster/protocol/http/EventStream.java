@@ -182,7 +182,7 @@ public final class EventStream {
       }
       List<Event> events = nextRevision();
       next += events.size();
-      if (contentBytes(events) > Workers.INLINE_BYTES_MAX) {
+      if (ChangeStream.contentBytes(events) > Workers.INLINE_BYTES_MAX) {
         encodeElsewhere(events);
         return;
       }
@@ -206,9 +206,7 @@ public final class EventStream {
     return pending.subList(next, end);
   }
 
-  private static long contentBytes(List<Event> events) {
-    return events.stream().mapToLong(event -> event.node().data().length()).sum();
-  }
+  
 
   /** Large contents may be in it: not on the event loop, which has others to serve. */
   private void encodeElsewhere(List<Event> events) {

@@ -109,7 +109,11 @@ public final class ChangeStream {
     return queries.waiting().enter(call);
   }
 
-  public Call call() {
+  public static long contentBytes(List<Event> events) {
+    return events.stream().mapToLong(event -> event.node().data().length()).sum();
+  }
+
+public Call call() {
     return call;
   }
 

@@ -230,7 +230,7 @@ class ApiDocumentTest {
                     "putRole",
                     "putUser",
                     "setClusterSettings",
-                    "deleteNamespace",
+                    "deleteNamespace", "deleteRole", "deleteUser",
                     "putConfig",
                     "deleteConfig",
                     "patchConfig",

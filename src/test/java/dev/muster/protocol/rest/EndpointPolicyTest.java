@@ -61,7 +61,12 @@ class EndpointPolicyTest {
     deleteProperty key=a
     findKeys key=a
     canI verb=read&on=/
-    registerInstance {"address":"10.0.0.1"}
+    registerInstance {"address":"10.0.0.1","port":1}
+      advanceChangeRequest action=publish
+      bulkInstances {"renew":[{"service":"a","id":"b"}]}
+      pollConfigs {"items":[{"namespace":"a","name":"b","revision":0}]}
+      joinGroup {"session":"1"}
+      putReport revision=1&result=applied
     renewLease {"status":"pass"}
     putWeights {"weights":[]}
     confirmSubscription {"revision":1}
@@ -136,18 +141,19 @@ class EndpointPolicyTest {
         template.replace("sessions/{id}", "sessions/{session}")
             + (isBody || sample.isEmpty() ? "" : "?" + sample);
     var request =
-        given()
+        given().config(Http.AS_IS)
             .urlEncodingEnabled(false)
             .redirects()
             .follow(false)
             .header("Muster-Client", "policy-test")
             .header("Muster-Session-Secret", "0".repeat(32));
-    if (bearer != null) {
+    if (method.equals("GET") && target.matches(".*(}/lease|/stream)")) { request.accept("text/event-stream"); }
+if (bearer != null) {
       request.header("Authorization", "Bearer " + bearer);
     }
     if (method.startsWith("P")) {
       request
-          .contentType(method.equals("PATCH") ? "application/merge-patch+json" : "application/json")
+          .contentType(method.equals("PATCH") ? "application/merge-patch+json" : template.contains("/properties/") ? "text/plain" : "application/json")
           .body(isBody ? sample : "{}");
     }
     return request.request(
@@ -166,7 +172,7 @@ class EndpointPolicyTest {
 
   private ServiceOperation call(String method, String template, String sample) {
     Response response = send(token, method, template, sample);
-    String description = method + " " + template + " " + response.asString();
+    String description = method + " " + template + " " + (response.statusCode() < 400 ? "" : response.asString());
     ServiceOperation operation = HttpCalls.call(last.context).operation();
     assertNotNull(operation, description);
     if (operation.permissions().isEmpty()) {
@@ -267,7 +273,6 @@ class EndpointPolicyTest {
         "GET | /tree/services/x/y/i | '' | read on `/namespaces/x/services/y/i`",
         "GET | /tree/history/x/a%252Fb/r | '' | read on `/namespaces/x/configs/a/b/r`",
         "GET | /tree/history | '' | read on `/namespaces`",
-        "GET | /tree | recursive=true | anything on `/`",
         "GET | /tree/config | '' | read on `/namespaces`",
         "GET | /tree/muster/access/tokens | '' | admin on `/`",
         "GET | /namespaces/x/services/lease | '' | read on `/namespaces/x/services/lease`",

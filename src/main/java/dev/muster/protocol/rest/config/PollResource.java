@@ -4,6 +4,7 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 
 import dev.muster.protocol.http.Bodies;
+import dev.muster.protocol.http.BodyBudget;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.ResponseCache;
@@ -22,6 +23,7 @@ import dev.muster.service.watch.Handoff;
 import dev.muster.service.watch.ReadOptions;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -72,12 +74,14 @@ public class PollResource {
   @APIResponseSchema(PollResult.class)
   public Uni<HttpResult> poll(@BeanParam ReadParams read) {
     Call call = call();
+    RoutingContext context = context();
     ReadOptions options =
         read.options().waitingFor(List.of(), Duration.ofSeconds(Headers.waitSeconds(context())));
     // A body parameter would stay in memory for as long as the poll waits.
     return Handoff.run(
-            Bodies.json(context(), PollBody.class, RequestLimits.POLL_BODY_BYTES_MAX)
-                .flatMap(body -> prepare(call, body, options)))
+            Bodies.json(context, PollBody.class, RequestLimits.POLL_BODY_BYTES_MAX)
+                .flatMap(body -> prepare(call, body, options))
+                .invoke(() -> BodyBudget.release(context)))
         .flatMap(
             result ->
                 Workers.run(result.large(), () -> HttpResult.from(result, PollResource::encode)));

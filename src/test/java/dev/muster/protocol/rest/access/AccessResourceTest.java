@@ -497,6 +497,7 @@ class AccessResourceTest {
         .statusCode(403)
         .body("code", equalTo("invalid-secret"));
     as(token)
+        .header("Muster-Session-Secret", "00")
         .put(locks + "a,b/claims/1")
         .then()
         .statusCode(403)
