@@ -81,3 +81,9 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: "A scheduled backup failed on {{ $labels.instance }} in the last day. Its log has the cause."
+        - alert: MusterBackupStale
+          expr: time() - max by (namespace, job) (muster_backup_last_success_timestamp_seconds) > 2 * 86400
+          for: 15m
+          labels: {severity: warning}
+          annotations:
+            summary: "No member has completed a scheduled backup for two days."

@@ -11,7 +11,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Checks a permission and explains the decision */
+        /** Check a permission and explain the decision */
         get: operations["canI"];
         put?: never;
         post?: never;
@@ -28,7 +28,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Returns the caller's identity and this node's authentication mode */
+        /** Read the caller's identity and the authentication mode */
         get: operations["whoAmI"];
         put?: never;
         post?: never;
@@ -46,7 +46,7 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Changes the caller's password and ends their other sessions */
+        /** Change the caller's password and end their other sessions */
         put: operations["changePassword"];
         post?: never;
         delete?: never;
@@ -62,7 +62,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists the roles */
+        /** List roles, built-in roles first */
         get: operations["listRoles"];
         put?: never;
         post?: never;
@@ -79,12 +79,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Returns a role */
+        /** Read a role */
         get: operations["getRole"];
-        /** Creates or replaces a role */
+        /** Create or replace a role */
         put: operations["putRole"];
         post?: never;
-        /** Deletes a role that is not assigned to any token or user */
+        /** Delete a role that no token or user has */
         delete: operations["deleteRole"];
         options?: never;
         head?: never;
@@ -100,9 +100,9 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Signs a browser in with a token or password and sets an HttpOnly cookie */
+        /** Sign in with a token or password and set a cookie */
         post: operations["signIn"];
-        /** Signs a browser out */
+        /** Sign a browser out */
         delete: operations["signOut"];
         options?: never;
         head?: never;
@@ -116,7 +116,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Starts or completes single sign-on */
+        /** Start or complete single sign-on */
         get: operations["signOn"];
         put?: never;
         post?: never;
@@ -133,10 +133,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists tokens by name, without their secrets */
+        /** List tokens by name, without their secrets */
         get: operations["listTokens"];
         put?: never;
-        /** Creates a token. Its secret is returned only once */
+        /** Create a token and return its secret once */
         post: operations["createToken"];
         delete?: never;
         options?: never;
@@ -154,7 +154,7 @@ export interface paths {
         get?: never;
         put?: never;
         post?: never;
-        /** Revokes and deletes a token */
+        /** Revoke and delete a token */
         delete: operations["deleteToken"];
         options?: never;
         head?: never;
@@ -168,7 +168,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists users, sorted by name */
+        /** List users by name */
         get: operations["listUsers"];
         put?: never;
         post?: never;
@@ -185,12 +185,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Returns a user */
+        /** Read a user */
         get: operations["getUser"];
-        /** Creates or updates a user. Returns the password if one was generated */
+        /** Create or update a user, and return the password if one was generated */
         put: operations["putUser"];
         post?: never;
-        /** Deletes a user and ends their sessions */
+        /** Delete a user and end their sessions */
         delete: operations["deleteUser"];
         options?: never;
         head?: never;
@@ -205,8 +205,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Lists audit records, newest first
-         * @description Each node scans up to 32 MiB of records per page. Follow `next` even if a page is empty.
+         * List audit records, newest first
+         * @description Each node scans up to 32 MiB per page. Follow `next` even if a page is empty.
          */
         get: operations["listAudit"];
         put?: never;
@@ -225,8 +225,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Lists forced operations and access changes, newest first
-         * @description These audit events are replicated to all nodes, in the same revision as the change they record.
+         * List forced operations and access changes, newest first
+         * @description These events are replicated in the same revision as the change they record.
          */
         get: operations["listActs"];
         put?: never;
@@ -245,7 +245,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Verifies that no audit records were modified, removed or reordered
+         * Verify that no audit records were modified, removed or reordered
          * @description Each node reads its whole audit log and compares it with the cluster's checkpoint. This can take several seconds.
          */
         get: operations["checkAudit"];
@@ -265,7 +265,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Exports audit records as JSON Lines, grouped by node, oldest first
+         * Export audit records as JSON Lines, grouped by node, oldest first
          * @description Lines are returned exactly as stored, each with the SHA-256 hash of the previous line. A node that does not respond is reported in a line with its name and `silent`.
          */
         get: operations["exportAudit"];
@@ -285,7 +285,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Lists the change requests of all namespaces, oldest first in each; long-polls
+         * List or long-poll the change requests of all namespaces, oldest first in each
          * @description Each page scans at most 10,000 entries. Follow `next` even if a page is empty.
          */
         get: operations["listAllChangeRequests"];
@@ -305,8 +305,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Lists changes to all items, newest first (supports long polling)
-         * @description With `author` or `search`, each page scans at most 10,000 changes. Follow `next` even if a page is empty.
+         * List or long-poll changes to all items, newest first
+         * @description Each page scans at most 10,000 entries. Follow `next` even if a page is empty.
          */
         get: operations["listChanges"];
         put?: never;
@@ -344,8 +344,25 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Returns the cluster's leader, members, log positions and sizes */
+        /** Read the leader, members, log positions and sizes */
         get: operations["clusterStatus"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/cluster/backup": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Download a backup of the whole cluster */
+        get: operations["getBackup"];
         put?: never;
         post?: never;
         delete?: never;
@@ -361,7 +378,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Returns a digest of this node's state, for comparing nodes at the same `applied` position */
+        /** Hash this node's state, for comparing nodes at the same `applied` position */
         get: operations["clusterDigest"];
         put?: never;
         post?: never;
@@ -378,7 +395,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists the members of the cluster */
+        /** List the members of the cluster */
         get: operations["clusterMembers"];
         put?: never;
         post?: never;
@@ -396,7 +413,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Returns the status of every node
+         * Read the status of every node
          * @description A node that does not respond within 2 s (30 s with `digest`) is reported as silent.
          */
         get: operations["clusterNodes"];
@@ -415,9 +432,9 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Returns the cluster settings */
+        /** Read the cluster settings */
         get: operations["clusterSettings"];
-        /** Sets the storage quota and the per-node rate limits */
+        /** Set the storage quota and rate limits */
         put: operations["setClusterSettings"];
         post?: never;
         delete?: never;
@@ -433,7 +450,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists hosts in maintenance; long poll */
+        /** List hosts in maintenance */
         get: operations["listHosts"];
         put?: never;
         post?: never;
@@ -451,10 +468,10 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Starts maintenance: current and future instances on the host get no traffic */
+        /** Take a host's current and future instances out of traffic */
         put: operations["beginMaintenance"];
         post?: never;
-        /** Ends maintenance of a host */
+        /** End the maintenance of a host */
         delete: operations["endMaintenance"];
         options?: never;
         head?: never;
@@ -563,14 +580,11 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /**
-         * Lists change requests, newest first; long-polls
-         * @description Pass `next` as `before` to get the next page.
-         */
+        /** List or long-poll change requests, newest first */
         get: operations["listChangeRequests"];
         put?: never;
         /**
-         * Creates a change request for one or more items
+         * Create a change request for one or more items
          * @description Validates the contents as publishing would. Requires `publish` permission on each item. A `property` edit also requires `read`, and `reveal` if the item is secret.
          */
         post: operations["createChangeRequest"];
@@ -588,21 +602,21 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Returns a change request with its diffs, comments and status
+         * Get a change request with its diffs, comments and status
          * @description Requires `read` permission on each item. Never returns secret content.
          */
         get: operations["getChangeRequest"];
         /**
-         * Replaces the changes of a change request and resets its approvals
+         * Replace the changes of a change request and reset its approvals
          * @description Requires `publish` permission on each old and new item.
          */
         put: operations["replaceChangeRequest"];
         /**
-         * Reviews, rebases, publishes or schedules a change request
-         * @description `approve`, `unapprove` and `reject` require `approve` permission on each item; `rebase` and `publish` require `publish`; `comment` requires either. `reject` and `comment` need a `message`. `publish` with `force=true` overrides a freeze and requires `admin` on the namespace.
+         * Review, rebase, publish or schedule a change request
+         * @description `approve`, `unapprove` and `reject` require `approve` permission on each item; `rebase` and `publish` require `publish`; `comment` requires either. `reject` and `comment` need a `message`. `approve` and `reject` need a `version`.
          */
         post: operations["advanceChangeRequest"];
-        /** Withdraws a change request */
+        /** Withdraw a change request */
         delete: operations["withdrawChangeRequest"];
         options?: never;
         head?: never;
@@ -643,7 +657,7 @@ export interface paths {
         get: operations["getConfig"];
         /**
          * Publish an item
-         * @description `If-Match: "17"` requires revision 17, and `If-None-Match: *` only creates. Publishing the same content and type again changes nothing and notifies no watchers.
+         * @description Any media type is accepted. With `application/octet-stream`, the extension of the name decides it. `If-Match: "17"` requires revision 17, and `If-None-Match: *` only creates. Publishing the same content and type again changes nothing and notifies no watchers.
          */
         put: operations["putConfig"];
         post?: never;
@@ -686,7 +700,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists counters (supports long polling) */
+        /** List counters by name */
         get: operations["listCounters"];
         put?: never;
         post?: never;
@@ -703,13 +717,13 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Returns a counter's value, or 0 if it is not set (supports long polling) */
+        /** Read a counter, which is 0 if it is not set */
         get: operations["getCounter"];
-        /** Sets a counter. Use If-Match or If-None-Match for compare-and-set */
+        /** Set or compare-and-set a counter */
         put: operations["putCounter"];
-        /** Adds to a counter atomically */
+        /** Add to or subtract from a counter atomically */
         post: operations["addToCounter"];
-        /** Deletes a counter, which resets it to 0 */
+        /** Delete a counter, which resets it to 0 */
         delete: operations["deleteCounter"];
         options?: never;
         head?: never;
@@ -731,7 +745,7 @@ export interface paths {
         put?: never;
         /**
          * Preview and validate new content
-         * @description Compares the body with a release without publishing it. `problems` lists syntax errors and schema violations.
+         * @description Compares the body with a release, by default the latest, without publishing it. `problems` lists syntax errors and schema violations.
          */
         post: operations["diffConfig"];
         delete?: never;
@@ -978,8 +992,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Lists the latest change to each item, or restorable items with deleted=true
-         * @description Supports long polling. Follow `next` even if a page is short or empty.
+         * List or long-poll the latest change to each item
+         * @description Each page scans at most 10,000 entries. Follow `next` even if a page is empty.
          */
         get: operations["listHistories"];
         put?: never;
@@ -997,16 +1011,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /**
-         * Lists an item's releases, newest first (supports long polling)
-         * @description Pass `next` as `before` to get the next page.
-         */
+        /** List or long-poll releases, newest first */
         get: operations["listReleases"];
         put?: never;
-        /**
-         * Rolls back by publishing an earlier release as a new release
-         * @description Accepts `If-Match` and `If-None-Match` like a PUT. Also restores deleted items.
-         */
+        /** Publish an earlier release again, or restore a deleted item */
         post: operations["rollBackConfig"];
         delete?: never;
         options?: never;
@@ -1043,7 +1051,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Registers, renews and deregisters instances in bulk; entries fail independently */
+        /** Register, renew and deregister instances; entries fail independently */
         post: operations["bulkInstances"];
         delete?: never;
         options?: never;
@@ -1317,6 +1325,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/namespaces/{namespace}/restore": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Restore a namespace from a backup
+         * @description Works like an import, and includes secrets. `warnings` lists the changes to schemas and settings.
+         */
+        post: operations["restoreNamespace"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/namespaces/{namespace}/rollouts": {
         parameters: {
             query?: never;
@@ -1324,7 +1352,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists rollouts (supports long polling) */
+        /** List or long-poll rollouts */
         get: operations["listRollouts"];
         put?: never;
         post?: never;
@@ -1342,21 +1370,21 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Returns an item's rollout and whether it targets a client (supports long polling)
+         * Get or long-poll an item's rollout
          * @description To test targeting, describe a client with `client`, `address` and `labels`.
          */
         get: operations["getRollout"];
         /**
-         * Starts a canary rollout of new content, or replaces its content
+         * Start a canary rollout of new content, or replace its content
          * @description The item cannot be published until the rollout is promoted or aborted. `If-Match` and `If-None-Match` apply to the rollout.
          */
         put: operations["putRollout"];
         /**
-         * Updates or promotes a rollout
-         * @description `promote=true` publishes the content as a release with `author` and `message`. Otherwise, only the given parameters are updated.
+         * Update or promote a rollout
+         * @description Omitted parameters keep their values.
          */
         post: operations["changeRollout"];
-        /** Aborts a rollout and returns all clients to the published content */
+        /** Abort a rollout and return all clients to the published content */
         delete: operations["dropRollout"];
         options?: never;
         head?: never;
@@ -1468,7 +1496,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Lists services with their instance counts; long poll, or SSE
+         * List or watch services and their instance counts
          * @description With `failing` or `search`, a page ends after scanning 10,000 services. Follow `next` even if the page is empty.
          */
         get: operations["listServices"];
@@ -1487,12 +1515,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Returns a service's settings or the defaults; long poll */
+        /** Read a service's settings or the defaults */
         get: operations["getService"];
-        /** Replaces a service's settings; omitted fields get their defaults */
+        /** Replace a service's settings; omitted fields get their defaults */
         put: operations["putService"];
         post?: never;
-        /** Resets a service's settings and keeps its instances */
+        /** Reset a service's settings; its instances stay */
         delete: operations["deleteService"];
         options?: never;
         head?: never;
@@ -1506,7 +1534,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists a service's instances, filtered and ordered; long poll, or SSE */
+        /** List or watch a service's instances */
         get: operations["listInstances"];
         put?: never;
         post?: never;
@@ -1523,12 +1551,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Returns an instance; long poll */
+        /** Read an instance */
         get: operations["getInstance"];
-        /** Registers an instance; repeating it renews its lease and changes nothing */
+        /** Register an instance; repeating the request renews its lease */
         put: operations["registerInstance"];
         post?: never;
-        /** Deregisters an instance */
+        /** Deregister an instance */
         delete: operations["deregisterInstance"];
         options?: never;
         head?: never;
@@ -1542,15 +1570,15 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Returns the drain status and the subscribers that have not confirmed it */
+        /** Read a drain's status and unconfirmed subscribers */
         get: operations["getDrain"];
         /**
-         * Drains an instance and optionally waits for subscribers to confirm
+         * Drain an instance and optionally wait for subscribers to confirm
          * @description With `Prefer: wait=30`, waits up to 30 seconds for every subscriber to confirm a list without the instance. `drained` is true if all did; otherwise `unconfirmed` lists the rest. Repeat the request to keep waiting. `draining` is false if the drain was cancelled meanwhile.
          */
         put: operations["drainInstance"];
         post?: never;
-        /** Cancels a drain */
+        /** Cancel a drain */
         delete: operations["undrainInstance"];
         options?: never;
         head?: never;
@@ -1564,9 +1592,9 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Renews an instance's lease while the stream is open; SSE */
+        /** Renew a lease while a stream is open */
         get: operations["streamLease"];
-        /** Renews a lease and optionally reports health; on 404, register again */
+        /** Renew a lease and optionally report health; on 404, register again */
         put: operations["renewLease"];
         post?: never;
         delete?: never;
@@ -1585,7 +1613,7 @@ export interface paths {
         get?: never;
         put?: never;
         post?: never;
-        /** Ends a service's mass-failure protection, so unresponsive instances are removed after their grace period */
+        /** End a service's mass-failure protection, so unresponsive instances expire */
         delete: operations["endProtection"];
         options?: never;
         head?: never;
@@ -1599,7 +1627,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists a service's subscribers on all nodes with their revisions, oldest first */
+        /** List a service's subscribers on all nodes, oldest revision first */
         get: operations["listSubscribers"];
         put?: never;
         post?: never;
@@ -1617,7 +1645,7 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Confirms the revision that a client has applied to all its views of a service */
+        /** Confirm the revision that a client has applied to all its views of a service */
         put: operations["confirmSubscription"];
         post?: never;
         delete?: never;
@@ -1634,7 +1662,7 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Atomically replaces a service's weight rules */
+        /** Replace a service's weight rules atomically */
         put: operations["putWeights"];
         post?: never;
         delete?: never;
@@ -1650,7 +1678,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Checks that the API is reachable */
+        /** Check that the API is reachable */
         get: operations["ping"];
         put?: never;
         post?: never;
@@ -1687,7 +1715,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists instances as Prometheus http_sd targets (supports long polling) */
+        /** List instances as Prometheus http_sd targets */
         get: operations["prometheusTargets"];
         put?: never;
         post?: never;
@@ -1705,7 +1733,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Lists the rollouts of all namespaces (supports long polling)
+         * List or long-poll the rollouts of all namespaces
          * @description Each page scans at most 10,000 entries. Follow `next` even if a page is empty.
          */
         get: operations["listAllRollouts"];
@@ -1725,7 +1753,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Lists the services of all namespaces (supports long polling)
+         * List the services of all namespaces
          * @description With `failing` or `search`, a page ends after scanning 10,000 services. Follow `next` even if the page is empty.
          */
         get: operations["listAllServices"];
@@ -1744,10 +1772,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists sessions, sorted by id */
+        /** List sessions by id */
         get: operations["listSessions"];
         put?: never;
-        /** Opens a session. Its secret is returned only once */
+        /** Open a session. Its secret is returned only once */
         post: operations["openSession"];
         delete?: never;
         options?: never;
@@ -1762,12 +1790,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Returns a session and the nodes it owns */
+        /** Read a session and the nodes it owns */
         get: operations["getSession"];
-        /** Renews a session's TTL */
+        /** Renew a session's TTL */
         put: operations["keepSession"];
         post?: never;
-        /** Ends a session and deletes its ephemeral nodes */
+        /** End a session and delete its ephemeral nodes */
         delete: operations["closeSession"];
         options?: never;
         head?: never;
@@ -1781,7 +1809,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Keeps a session alive while the SSE stream is open */
+        /** Keep a session alive while a stream is open */
         get: operations["streamSession"];
         put?: never;
         post?: never;
@@ -1798,12 +1826,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Reads a node's data, stat or children (supports long polling and SSE) */
+        /** Read or watch a node's data, stat or children */
         get: operations["readNode"];
-        /** Creates a node or sets its data. Writing identical data changes nothing */
+        /** Create a node or set its data. Writing identical data changes nothing */
         put: operations["writeNode"];
         post?: never;
-        /** Deletes a node, or its whole subtree with ?recursive */
+        /** Delete a node or a subtree */
         delete: operations["deleteNode"];
         options?: never;
         /** Returns the headers of the GET response without the body */
@@ -1818,7 +1846,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists the zones of registered instances */
+        /** List the zones of registered instances */
         get: operations["listZones"];
         put?: never;
         post?: never;
@@ -1838,7 +1866,7 @@ export interface paths {
         get?: never;
         put?: never;
         post?: never;
-        /** Ends a zone's mass-failure protection, so unresponsive instances are removed after their grace period */
+        /** End a zone's mass-failure protection, so unresponsive instances expire */
         delete: operations["endProtectionOfZone"];
         options?: never;
         head?: never;
@@ -1849,30 +1877,15 @@ export interface paths {
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
-        ActPage: {
-            next?: string;
-            records: components["schemas"]["ActShown"][];
-        };
-        ActShown: {
-            action: string;
-            /** Format: int64 */
-            atMillis: number;
-            author: string;
-            facts: {
-                [key: string]: string;
-            };
-            from: string;
-            id: string;
-            message: string;
-            /** Format: int64 */
-            revision: number;
-            subject: string;
+        AccessDecision: {
+            allowed: boolean;
+            why: string;
         };
         Addition: {
             /** Format: int64 */
             add: number;
         };
-        AffectedLine: {
+        AffectedApplication: {
             app: string;
             item?: string;
             /** Format: int32 */
@@ -1914,10 +1927,29 @@ export interface components {
             at: string;
             by: string;
         };
+        AuditEvent: {
+            action: string;
+            /** Format: int64 */
+            atMillis: number;
+            author: string;
+            facts: {
+                [key: string]: string;
+            };
+            from: string;
+            id: string;
+            message: string;
+            /** Format: int64 */
+            revision: number;
+            subject: string;
+        };
+        AuditEventPage: {
+            next?: string;
+            records: components["schemas"]["AuditEvent"][];
+        };
         AuditPage: {
             next?: string;
             records: components["schemas"]["AuditRecord"][];
-            /** @description Nodes that did not respond. Their data is missing from the result */
+            /** @description Nodes that did not respond, whose records are missing */
             silentNodes: string[];
         };
         AuditRecord: {
@@ -1941,7 +1973,7 @@ export interface components {
             node: string;
             /**
              * Format: int64
-             * @description The sequence number in the node's audit log, starting at 1
+             * @description The sequence number on that node, starting at 1
              */
             number: number;
             /** @enum {string} */
@@ -1955,8 +1987,19 @@ export interface components {
             revision?: number;
             /** @description The target resource, relative to `/api/v1/` */
             subject: string;
-            /** @description The name of the token, user, certificate or single sign-on identity. Absent if authentication was not required */
+            /** @description The caller's name, if it was authenticated */
             who?: string;
+        };
+        BarrierEntered: {
+            entered: boolean;
+            /** Format: int32 */
+            members: number;
+            /** Format: int32 */
+            needed: number;
+            open: boolean;
+            /** Format: int64 */
+            round?: number;
+            session: string;
         };
         BarrierLeft: {
             left: boolean;
@@ -1973,10 +2016,10 @@ export interface components {
             session: string;
         };
         BarrierPage: {
-            barriers: components["schemas"]["BarrierShown"][];
+            barriers: components["schemas"]["BarrierStatus"][];
             next?: string;
         };
-        BarrierShown: {
+        BarrierStatus: {
             name: string;
             raised: boolean;
             /** Format: int64 */
@@ -1984,13 +2027,73 @@ export interface components {
             /** Format: int64 */
             sinceMillis?: number;
         };
-        BulkBody: {
-            deregister?: components["schemas"]["ToDeregister"][];
-            register?: components["schemas"]["ToRegister"][];
-            renew?: components["schemas"]["ToRenew"][];
+        BasicStat: {
+            /** Format: int64 */
+            attributesVersion: number;
+            /** Format: int64 */
+            childrenCreated: number;
+            /** Format: int64 */
+            childrenMillis: number;
+            /** Format: int64 */
+            childrenRevision: number;
+            /** Format: int64 */
+            createdMillis: number;
+            /** Format: int64 */
+            createdRevision: number;
+            /** @enum {string} */
+            kind: "persistent" | "ephemeral" | "ttl" | "container";
+            /** Format: int64 */
+            modifiedMillis: number;
+            /** Format: int64 */
+            modifiedRevision: number;
+            session?: string;
+            ttlSeconds?: number;
+            /** Format: int64 */
+            version: number;
         };
-        Caller: {
-            grants: components["schemas"]["KnownGrant"][];
+        BulkBody: {
+            deregister?: components["schemas"]["BulkDeregister"][];
+            register?: components["schemas"]["BulkRegister"][];
+            renew?: components["schemas"]["BulkRenew"][];
+        };
+        BulkDeregister: {
+            id: string;
+            service: string;
+        };
+        BulkRegister: {
+            id: string;
+            instance: components["schemas"]["InstanceBody"];
+            service: string;
+        };
+        BulkRenew: {
+            id: string;
+            output?: string;
+            service: string;
+            /** @enum {string} */
+            status?: "pass" | "warn" | "fail";
+        };
+        BulkResult: {
+            action: string;
+            /** Format: int64 */
+            heldBackSeconds?: number;
+            id?: string;
+            problem?: {
+                [key: string]: unknown;
+            };
+            /** Format: int64 */
+            revision?: number;
+            service?: string;
+            session?: string;
+            /** Format: int32 */
+            status: number;
+        };
+        BulkResults: {
+            /** Format: int64 */
+            failed: number;
+            results: components["schemas"]["BulkResult"][];
+        };
+        CallerInfo: {
+            grants: components["schemas"]["GrantInfo"][];
             kind: string;
             lets: string;
             name: string;
@@ -2001,14 +2104,14 @@ export interface components {
             owner: string;
             /** Format: int64 */
             position: number;
-            proclamation?: components["schemas"]["Proclamation"];
+            proclamation: components["schemas"]["Proclamation"];
             session: string;
             /** Format: int64 */
             sinceMillis: number;
             together?: string[];
             waitsFor: string[];
         };
-        CandidateStanding: {
+        CandidateStatus: {
             leads: boolean;
             /** Format: int64 */
             position?: number;
@@ -2018,7 +2121,7 @@ export interface components {
             /** Format: int64 */
             term?: number;
         };
-        Changed: {
+        ChangedItem: {
             content?: string;
             contentBase64?: string;
             contentType?: string;
@@ -2031,20 +2134,8 @@ export interface components {
             /** Format: int32 */
             size?: number;
         };
-        ChangeLine: {
-            after?: components["schemas"]["PropertyLine"];
-            before?: components["schemas"]["PropertyLine"];
-            key: string;
-            kind: string;
-        };
         ChangeRequestBody: {
-            changes: components["schemas"]["WantedItem"][];
-        };
-        Changes: {
-            changed: components["schemas"]["Changed"][];
-            more: boolean;
-            /** Format: int64 */
-            revision: number;
+            changes: components["schemas"]["ProposedChange"][];
         };
         /** @description See docs/health-checks.md */
         Check: components["schemas"]["HttpCheck"] | components["schemas"]["TcpCheck"] | components["schemas"]["GrpcCheck"];
@@ -2068,7 +2159,32 @@ export interface components {
             serverName?: string;
             verify?: boolean;
         };
-        ClientShown: {
+        ClaimsReleased: {
+            notHeld: string[];
+            released: string[];
+            /** Format: int64 */
+            revision: number;
+            session: string;
+        };
+        ClientList: {
+            clients: components["schemas"]["ClientStatus"][];
+            /** Format: int32 */
+            notKept: number;
+            silentNodes: string[];
+            /** Format: int32 */
+            total: number;
+        };
+        ClientReport: {
+            behind: boolean;
+            client: string;
+            earlier: components["schemas"]["DeliveryStatus"][];
+            failure?: string;
+            reported: string;
+            result: string;
+            /** Format: int64 */
+            revision: number;
+        };
+        ClientStatus: {
             address: string;
             agent: string;
             /** Format: int32 */
@@ -2081,15 +2197,20 @@ export interface components {
             heardSecondsAgo: number;
             kind: string;
             node: string;
-            some: components["schemas"]["FollowedByClient"][];
+            some: components["schemas"]["ClientSubscription"][];
         };
-        ClientsShown: {
-            clients: components["schemas"]["ClientShown"][];
-            /** Format: int32 */
-            notKept: number;
-            silentNodes: string[];
-            /** Format: int32 */
-            total: number;
+        ClientSubscription: {
+            behind: boolean;
+            /** Format: int64 */
+            current: number;
+            item?: string;
+            namespace: string;
+            prefix?: string;
+            /** Format: int64 */
+            revision: number;
+            service?: string;
+            /** Format: int64 */
+            sinceMillis?: number;
         };
         ClusterDigest: {
             /** Format: int64 */
@@ -2100,14 +2221,48 @@ export interface components {
             revision: number;
             sha256: string;
         };
-        ClusterSettings: {
+        ClusterMember: {
+            /** Format: int64 */
+            lag?: number;
+            leader: boolean;
+            name: string;
+            reachable: boolean;
+        };
+        ClusterMemberList: {
+            members: components["schemas"]["ClusterMember"][];
+        };
+        ClusterNode: {
+            /** Format: int64 */
+            appliedPosition: number;
+            digest?: components["schemas"]["NodeDigest"];
+            /** Format: int64 */
+            diskBytes?: number;
+            /** Format: int64 */
+            diskFreeBytes?: number;
+            /** Format: int64 */
+            lag?: number;
+            /** Format: int64 */
+            logBytes: number;
+            name: string;
+            ready: boolean;
+            /** Format: int64 */
+            snapshotBytes: number;
+            /** Format: int64 */
+            startedMillis: number;
+            version: string;
+        };
+        ClusterNodeList: {
+            nodes: components["schemas"]["ClusterNode"][];
+            silentNodes: string[];
+        };
+        ClusterSettingsInfo: {
             /** Format: int64 */
             dataBudgetBytes: number;
             features: string[];
             requestsPerSecond: components["schemas"]["RequestsPerSecond"];
             /**
              * Format: int64
-             * @description The revision that last changed the settings, or 0 if never changed
+             * @description The revision that last changed the settings, or 0
              */
             revision: number;
         };
@@ -2120,6 +2275,11 @@ export interface components {
             dataBudgetBytes: number;
             /** Format: int64 */
             dataBytes: number;
+            /**
+             * Format: int64
+             * @description The data budget, limited by the smallest member's heap
+             */
+            dataCapacityBytes: number;
             /**
              * Format: int64
              * @description The size of this node's data disk
@@ -2136,7 +2296,7 @@ export interface components {
             leader: string | null;
             /** Format: int64 */
             logBytes: number;
-            members: components["schemas"]["Member"][];
+            members: components["schemas"]["ClusterMember"][];
             node: string;
             /** Format: int64 */
             nodes: number;
@@ -2161,29 +2321,37 @@ export interface components {
             term: number;
             version: string;
         };
+        /** @description id, address, port, weight, zone */
+        CompactInstance: [
+            string,
+            string,
+            number,
+            number,
+            components["schemas"]["OptionalZone"]
+        ];
         CompactInstances: {
-            endpoints: [
-                string,
-                string,
-                number,
-                number,
-                string | null
-            ][];
+            endpoints: components["schemas"]["CompactInstance"][];
             service: string;
+        };
+        ComponentHealth: {
+            health: components["schemas"]["Health"];
+            output: string;
+            /** Format: int64 */
+            sinceMillis: number;
         };
         Configuration: {
             activeProfiles: string[];
             app: string;
-            changes?: components["schemas"]["ChangeLine"][];
+            changes?: components["schemas"]["EffectiveChange"][];
             ignored: components["schemas"]["Ignored"][];
             labels: {
                 [key: string]: string;
             };
-            layers: components["schemas"]["LayerLine"][];
+            layers: components["schemas"]["EffectiveLayer"][];
             namespace: string;
             problemBefore?: string;
             profiles: string[];
-            properties: components["schemas"]["PropertyLine"][];
+            properties: components["schemas"]["EffectiveProperty"][];
             /** Format: int64 */
             revision: number;
             unresolved: components["schemas"]["Unresolved"][];
@@ -2216,19 +2384,15 @@ export interface components {
             revision: number;
         };
         CounterPage: {
-            counters: components["schemas"]["CounterShown"][];
+            counters: components["schemas"]["CounterValue"][];
             next?: string;
         };
-        CounterShown: {
+        CounterValue: {
             name: string;
             /** Format: int64 */
             revision: number;
             /** Format: int64 */
             value: number;
-        };
-        Decided: {
-            allowed: boolean;
-            why: string;
         };
         Deleted: {
             name: string;
@@ -2237,7 +2401,7 @@ export interface components {
             revision: number;
             warnings?: string[];
         };
-        Delivered: {
+        DeliveryStatus: {
             failure?: string;
             reported: string;
             result: string;
@@ -2245,29 +2409,32 @@ export interface components {
             revision: number;
         };
         Diff: {
-            from?: components["schemas"]["ReleaseLine"];
-            keys?: components["schemas"]["Key"][];
+            from?: components["schemas"]["ReleaseSummary"];
+            keys?: components["schemas"]["PropertyDiff"][];
             name: string;
             namespace: string;
-            problems?: components["schemas"]["Fault"][];
-            rows?: components["schemas"]["Row"][];
+            problems?: components["schemas"]["ValidationError"][];
+            rows?: components["schemas"]["DiffRow"][];
             same: boolean;
-            to?: components["schemas"]["ReleaseLine"];
+            to?: components["schemas"]["ReleaseSummary"];
             unified?: string;
         };
-        DoubleBarrierLine: {
+        DiffRow: {
+            kind: string;
             /** Format: int32 */
-            members: number;
-            name: string;
+            newLine?: number;
+            newText?: string;
             /** Format: int32 */
-            needed: number;
-            open: boolean;
+            oldLine?: number;
+            oldText?: string;
         };
-        DoubleBarrierPage: {
-            doubleBarriers: components["schemas"]["DoubleBarrierLine"][];
-            next?: string;
+        DiffValue: {
+            kind: string;
+            /** Format: int32 */
+            line: number;
+            value: string;
         };
-        DoubleBarrierShown: {
+        DoubleBarrierDetail: {
             members: components["schemas"]["BarrierMember"][];
             name: string;
             /** Format: int32 */
@@ -2276,7 +2443,19 @@ export interface components {
             /** Format: int64 */
             round?: number;
         };
-        Drain: {
+        DoubleBarrierPage: {
+            doubleBarriers: components["schemas"]["DoubleBarrierSummary"][];
+            next?: string;
+        };
+        DoubleBarrierSummary: {
+            /** Format: int32 */
+            members: number;
+            name: string;
+            /** Format: int32 */
+            needed: number;
+            open: boolean;
+        };
+        DrainStatus: {
             drained?: boolean;
             draining: boolean;
             /** Format: int64 */
@@ -2291,83 +2470,75 @@ export interface components {
             /** Format: int64 */
             unconfirmedTotal?: number;
         };
+        EffectiveChange: {
+            after?: components["schemas"]["EffectiveProperty"];
+            before?: components["schemas"]["EffectiveProperty"];
+            key: string;
+            kind: string;
+        };
+        EffectiveLayer: {
+            contentType: string;
+            item: string;
+            /** Format: int64 */
+            revision: number;
+            rollout?: boolean;
+            secret?: boolean;
+            why: string;
+        };
+        EffectiveProperty: {
+            item: string;
+            key: string;
+            kind: string;
+            /** Format: int32 */
+            line: number;
+            overrides: components["schemas"]["Overridden"][];
+            raw?: string;
+            references: string[];
+            /** Format: int64 */
+            revision: number;
+            secret?: boolean;
+            value: string;
+            writtenKey?: string;
+        };
         Election: {
             candidates: components["schemas"]["Candidate"][];
             /** Format: int64 */
             candidatesTotal: number;
-            keptBack: components["schemas"]["KeptBack"][];
+            keptBack: components["schemas"]["LockDelay"][];
             leader?: components["schemas"]["Leader"];
             lockDelaySeconds: number;
             name: string;
             /** Format: int64 */
             revision: number;
         };
-        ElectionLine: {
-            held: boolean;
-            /** Format: int64 */
-            holders: number;
-            name: string;
-            /** Format: int64 */
-            revision: number;
-            /** Format: int64 */
-            waiters: number;
-        };
         ElectionPage: {
-            elections: components["schemas"]["ElectionLine"][];
+            elections: components["schemas"]["SyncSummary"][];
             next?: string;
             /** Format: int64 */
             total: number;
-        };
-        ElectionSettings: {
-            /** Format: int32 */
-            lockDelaySeconds?: number;
         };
         EnterBody: {
             /** Format: int32 */
             members: number;
         };
-        Entered: {
-            entered: boolean;
-            /** Format: int32 */
-            members: number;
-            /** Format: int32 */
-            needed: number;
-            open: boolean;
-            /** Format: int64 */
-            round?: number;
-            session: string;
-        };
-        Fault: {
-            /** Format: int32 */
-            column?: number;
-            /** Format: int32 */
-            line?: number;
-            message?: string;
-            pointer?: string;
-            schema?: string;
-        };
-        FollowedByClient: {
-            behind: boolean;
-            /** Format: int64 */
-            current: number;
-            item?: string;
-            namespace: string;
-            prefix?: string;
-            /** Format: int64 */
-            revision: number;
-            service?: string;
-            /** Format: int64 */
-            sinceMillis?: number;
+        FlatConfiguration: {
+            [key: string]: string;
         };
         Freeze: {
             from: string;
             reason: string;
             until: string;
         };
-        GroupLine: {
-            /** Format: int32 */
-            members: number;
+        GrantInfo: {
+            on: string;
+            verbs: string[];
+        };
+        GroupDetail: {
+            members: components["schemas"]["GroupMember"][];
             name: string;
+            next?: string;
+            /** Format: int64 */
+            total: number;
         };
         GroupMember: {
             /** @description Any JSON, returned as it was sent */
@@ -2382,26 +2553,23 @@ export interface components {
             session: string;
         };
         GroupPage: {
-            groups: components["schemas"]["GroupLine"][];
+            groups: components["schemas"]["GroupSummary"][];
             next?: string;
         };
-        GroupShown: {
-            members: components["schemas"]["GroupMember"][];
+        GroupSummary: {
+            /** Format: int32 */
+            members: number;
             name: string;
-            next?: string;
-            /** Format: int64 */
-            total: number;
         };
         GrpcCheck: {
             /** Format: int32 */
             healthyThreshold?: number;
             id: string;
-            /** @enum {string} */
-            initial?: "passing" | "warning" | "critical";
+            initial?: components["schemas"]["Health"];
             /** Format: int32 */
             intervalSeconds?: number;
             /** @description A port number, or the name of one of the instance's ports */
-            port?: number | string;
+            port?: components["schemas"]["PortNumber"] | string;
             secondOpinion?: boolean;
             service?: string;
             /** Format: int32 */
@@ -2415,45 +2583,19 @@ export interface components {
             /** Format: int32 */
             unhealthyThreshold?: number;
         };
+        /** @enum {string} */
+        Health: "passing" | "warning" | "critical";
         HealthChange: {
             /** Format: int64 */
             atMillis: number;
             component: string;
-            /** @enum {string} */
-            health: "passing" | "warning" | "critical";
+            health: components["schemas"]["Health"];
             reason: string;
-        };
-        HealthOfComponent: {
-            /** @enum {string} */
-            health: "passing" | "warning" | "critical";
-            output: string;
-            /** Format: int64 */
-            sinceMillis: number;
         };
         Heartbeat: {
             output?: string;
             /** @enum {string} */
             status: "pass" | "warn" | "fail";
-        };
-        History: {
-            name: string;
-            namespace: string;
-            /** Format: int64 */
-            next?: number;
-            releases: components["schemas"]["ReleaseLine"][];
-            /** Format: int64 */
-            revision: number;
-        };
-        History1: {
-            /**
-             * Format: int64
-             * @description Null means unlimited
-             */
-            days: number | null;
-            /** Format: int32 */
-            deletedDays: number;
-            /** Format: int32 */
-            releasesMax: number;
         };
         HistoryBody: {
             /**
@@ -2466,7 +2608,25 @@ export interface components {
             /** Format: int32 */
             releasesMax?: number;
         };
-        HistoryLine: {
+        HistoryPage: {
+            items: components["schemas"]["HistorySummary"][];
+            namespace: string;
+            next?: string;
+            /** Format: int64 */
+            revision: number;
+        };
+        HistoryRetention: {
+            /**
+             * Format: int32
+             * @description Null means unlimited
+             */
+            days: number | null;
+            /** Format: int32 */
+            deletedDays: number;
+            /** Format: int32 */
+            releasesMax: number;
+        };
+        HistorySummary: {
             action: string;
             at: string;
             author: string;
@@ -2477,13 +2637,6 @@ export interface components {
             release: number;
             /** Format: int64 */
             restorable?: number;
-            /** Format: int64 */
-            revision: number;
-        };
-        HistoryPage: {
-            items: components["schemas"]["HistoryLine"][];
-            namespace: string;
-            next?: string;
             /** Format: int64 */
             revision: number;
         };
@@ -2498,7 +2651,7 @@ export interface components {
         };
         HttpCheck: {
             bodyContains?: string;
-            /** @description Accepted status codes, for example `200-299,304` */
+            /** @description For example `200-299,304` */
             expectedStatus?: string;
             headers?: {
                 [key: string]: string;
@@ -2506,15 +2659,14 @@ export interface components {
             /** Format: int32 */
             healthyThreshold?: number;
             id: string;
-            /** @enum {string} */
-            initial?: "passing" | "warning" | "critical";
+            initial?: components["schemas"]["Health"];
             /** Format: int32 */
             intervalSeconds?: number;
             /** @enum {string} */
             method?: "GET" | "HEAD" | "OPTIONS" | "POST";
             path?: string;
             /** @description A port number, or the name of one of the instance's ports */
-            port?: number | string;
+            port?: components["schemas"]["PortNumber"] | string;
             /** @enum {string} */
             scheme?: "http" | "https";
             secondOpinion?: boolean;
@@ -2535,46 +2687,11 @@ export interface components {
             reason: string;
             withheld?: boolean;
         };
-        Instance: {
-            address: string;
-            /** Format: int64 */
-            createdRevision: number;
-            draining?: boolean;
-            /** Format: int64 */
-            drainingSinceMillis?: number;
-            /** Format: int64 */
-            graceSeconds?: number;
-            /** @enum {string} */
-            health: "passing" | "warning" | "critical";
-            id: string;
-            kept?: boolean;
-            /** @enum {string} */
-            keptBy?: "service" | "zone";
-            maintenance?: string;
-            metadata: {
-                [key: string]: string;
-            };
-            /** Format: int64 */
-            port: number;
-            ports?: components["schemas"]["PortBody"][];
-            /** @description The reason reported by the least healthy component */
-            reason?: string;
-            region?: string;
-            /** Format: int64 */
-            revision: number;
-            session?: string;
-            tags: string[];
-            ttlSeconds?: number;
-            version?: string;
-            /** Format: int64 */
-            weight: number;
-            zone?: string;
-        };
         InstanceBody: {
             address: string;
             checks?: components["schemas"]["Check"][];
             ephemeral?: boolean;
-            /** Format: int32 */
+            /** Format: int64 */
             graceSeconds?: number;
             metadata?: {
                 [key: string]: string;
@@ -2584,8 +2701,8 @@ export interface components {
             ports?: components["schemas"]["PortBody"][];
             region?: string;
             session?: string;
-            tags?: string[];
-            /** Format: int32 */
+            tags?: components["schemas"]["InstanceTag"][];
+            /** Format: int64 */
             ttlSeconds?: number;
             version?: string;
             /** Format: int32 */
@@ -2596,7 +2713,7 @@ export interface components {
             address: string;
             checks?: components["schemas"]["Check"][];
             components: {
-                [key: string]: components["schemas"]["HealthOfComponent"];
+                [key: string]: components["schemas"]["ComponentHealth"];
             };
             /** Format: int64 */
             createdRevision: number;
@@ -2606,8 +2723,7 @@ export interface components {
             flapping?: boolean;
             /** Format: int64 */
             graceSeconds?: number;
-            /** @enum {string} */
-            health: "passing" | "warning" | "critical";
+            health: components["schemas"]["Health"];
             history: components["schemas"]["HealthChange"][];
             id: string;
             kept?: boolean;
@@ -2620,7 +2736,7 @@ export interface components {
             /** Format: int64 */
             port: number;
             ports?: components["schemas"]["PortBody"][];
-            /** @description The reason reported by the least healthy component */
+            /** @description Reported by the least healthy component */
             reason?: string;
             region?: string;
             /** Format: int64 */
@@ -2633,8 +2749,9 @@ export interface components {
             weight: number;
             zone?: string;
         };
+        InstanceList: components["schemas"]["InstancePage"] | components["schemas"]["CompactInstances"];
         InstancePage: {
-            instances: components["schemas"]["Instance"][];
+            instances: components["schemas"]["ServiceInstance"][];
             next?: string;
             protected?: components["schemas"]["Protection"];
             service: string;
@@ -2651,6 +2768,7 @@ export interface components {
             /** Format: int64 */
             revision: number;
         };
+        InstanceTag: string;
         Item: {
             content?: string;
             contentBase64?: string;
@@ -2687,35 +2805,23 @@ export interface components {
             /** Format: int64 */
             token: number;
         };
-        ItemLine: {
-            /** Format: int64 */
-            addedMillis: number;
-            contentType: string;
-            holder?: components["schemas"]["ItemHolder"];
-            /** Format: int64 */
-            id: number;
-            /** Format: int32 */
-            size: number;
-        };
-        ItemListened: {
-            /** Format: int32 */
-            behind: number;
-            item: string;
-            /** Format: int32 */
-            notKept: number;
-            /** Format: int64 */
-            revision: number;
-            silentNodes: string[];
-            subscribers: components["schemas"]["Listener"][];
-            /** Format: int32 */
-            total: number;
-        };
         ItemPage: {
             items: components["schemas"]["Item"][];
             namespace: string;
             next?: string;
             /** Format: int64 */
             revision: number;
+        };
+        ItemProperty: {
+            key: string;
+            kind: string;
+            /** Format: int32 */
+            line: number;
+            name: string;
+            namespace: string;
+            /** Format: int64 */
+            revision: number;
+            value: string;
         };
         ItemReturned: {
             requeued: boolean;
@@ -2741,82 +2847,24 @@ export interface components {
             revision: number;
             warnings?: string[];
         };
-        KeptBack: {
-            lockDelaySeconds: number;
-            session: string;
-            /** Format: int64 */
-            token: number;
-        };
         Key: {
-            after?: components["schemas"]["Valued"];
-            before?: components["schemas"]["Valued"];
-            change: string;
-            key: string;
-        };
-        Key1: {
             items: string[];
             key: string;
         };
         Keys: {
-            affected?: components["schemas"]["AffectedLine"][];
+            affected?: components["schemas"]["AffectedApplication"][];
             definitions?: components["schemas"]["Place"][];
             key?: string;
-            keys?: components["schemas"]["Key1"][];
+            keys?: components["schemas"]["Key"][];
             namespace: string;
             next?: string;
             references?: components["schemas"]["User"][];
             truncated: boolean;
         };
-        Known: {
-            name: string;
-            namespace: string;
-            /** Format: int64 */
-            revision?: number;
-        };
-        KnownGrant: {
-            on: string;
-            verbs: string[];
-        };
-        KnownRole: {
-            builtIn: boolean;
-            description: string;
-            grants: components["schemas"]["KnownGrant"][];
-            holders: string[];
-            name: string;
-            /** Format: int64 */
-            revision: number;
-        };
-        KnownToken: {
-            created: string;
-            createdBy: string;
-            expires?: string;
-            lastUsed?: string;
-            name: string;
-            roles: string[];
-        };
-        KnownUser: {
-            created: string;
-            createdBy: string;
-            disabled: boolean;
-            lastSignIn?: string;
-            name: string;
-            /** Format: int64 */
-            revision: number;
-            roles: string[];
-        };
-        LayerLine: {
-            contentType: string;
-            item: string;
-            /** Format: int64 */
-            revision: number;
-            rollout?: boolean;
-            secret?: boolean;
-            why: string;
-        };
         Leader: {
             note?: string;
             owner: string;
-            proclamation?: components["schemas"]["Proclamation"];
+            proclamation: components["schemas"]["Proclamation"];
             session: string;
             /** Format: int64 */
             sinceMillis: number;
@@ -2824,26 +2872,14 @@ export interface components {
             term: number;
         };
         LeaseRenewed: {
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description How long flap damping still delays a reported recovery
+             */
             heldBackSeconds?: number;
             id: string;
             session: string;
             ttlSeconds: number;
-        };
-        Listened: {
-            /** Format: int32 */
-            behind: number;
-            /** Format: int32 */
-            listeners: number;
-            name: string;
-            prefix?: boolean;
-        };
-        ListenedItems: {
-            items: components["schemas"]["Listened"][];
-            next?: string;
-            /** Format: int32 */
-            notKept: number;
-            silentNodes: string[];
         };
         Listener: {
             address: string;
@@ -2862,12 +2898,25 @@ export interface components {
             told?: number;
             userAgent: string;
         };
+        ListenerList: {
+            /** Format: int32 */
+            behind: number;
+            item: string;
+            /** Format: int32 */
+            notKept: number;
+            /** Format: int64 */
+            revision: number;
+            silentNodes: string[];
+            subscribers: components["schemas"]["Listener"][];
+            /** Format: int32 */
+            total: number;
+        };
         Lock: {
             held: boolean;
             holders: components["schemas"]["LockHolder"][];
             /** Format: int64 */
             holdersTotal: number;
-            keptBack: components["schemas"]["KeptBack"][];
+            keptBack: components["schemas"]["LockDelay"][];
             lockDelaySeconds: number;
             name: string;
             /** Format: int64 */
@@ -2884,38 +2933,7 @@ export interface components {
             };
             note?: string;
         };
-        LockHolder: {
-            /** @enum {string} */
-            mode: "read" | "write";
-            note?: string;
-            owner: string;
-            session: string;
-            /** Format: int64 */
-            sinceMillis: number;
-            /** Format: int64 */
-            token: number;
-        };
-        LockLine: {
-            held: boolean;
-            /** Format: int64 */
-            holders: number;
-            name: string;
-            /** Format: int64 */
-            revision: number;
-            /** Format: int64 */
-            waiters: number;
-        };
-        LockPage: {
-            locks: components["schemas"]["LockLine"][];
-            next?: string;
-            /** Format: int64 */
-            total: number;
-        };
-        LockSettings: {
-            /** Format: int32 */
-            lockDelaySeconds?: number;
-        };
-        LockStanding: {
+        LockClaimStatus: {
             held: boolean;
             /** Format: int64 */
             position?: number;
@@ -2927,6 +2945,33 @@ export interface components {
             tokens?: {
                 [key: string]: number;
             };
+        };
+        LockDelay: {
+            lockDelaySeconds: number;
+            session: string;
+            /** Format: int64 */
+            token: number;
+        };
+        LockHolder: {
+            /** @enum {string} */
+            mode: "read" | "write";
+            note?: string;
+            owner: string;
+            session: string;
+            /** Format: int64 */
+            sinceMillis: number;
+            /** Format: int64 */
+            token: number;
+        };
+        LockPage: {
+            locks: components["schemas"]["SyncSummary"][];
+            next?: string;
+            /** Format: int64 */
+            total: number;
+        };
+        LockSettings: {
+            /** Format: int32 */
+            lockDelaySeconds?: number;
         };
         LockWaiter: {
             /** @enum {string} */
@@ -2944,12 +2989,12 @@ export interface components {
         Maintenance: {
             reason: string;
         };
-        Member: {
+        MaintenanceChanged: {
+            address: string;
+            /** Format: int32 */
+            instances: number;
             /** Format: int64 */
-            lag?: number;
-            leader: boolean;
-            name: string;
-            reachable: boolean;
+            revision: number;
         };
         MemberBody: {
             /** @description Any JSON, at most 32768 bytes */
@@ -2966,9 +3011,6 @@ export interface components {
             id: string;
             /** Format: int64 */
             revision: number;
-        };
-        Members: {
-            members: components["schemas"]["Member"][];
         };
         Metadata: {
             description: string;
@@ -3000,7 +3042,7 @@ export interface components {
             created: string;
             description: string;
             freezes: components["schemas"]["Freeze"][];
-            history: components["schemas"]["History1"];
+            history: components["schemas"]["HistoryRetention"];
             /** Format: int64 */
             instancesMax: number;
             /** Format: int32 */
@@ -3023,18 +3065,18 @@ export interface components {
             description?: string;
             freezes?: components["schemas"]["Freeze"][];
             history?: components["schemas"]["HistoryBody"];
-            /** Format: int32 */
+            /** Format: int64 */
             instancesMax?: number;
-            /** Format: int32 */
+            /** Format: int64 */
             itemsMax?: number;
         };
         NamespacedRequest: {
             namespace: string;
-            request: components["schemas"]["RequestLine"];
+            request: components["schemas"]["RequestSummary"];
         };
         NamespacedRollout: {
             namespace: string;
-            rollout: components["schemas"]["RolloutLine"];
+            rollout: components["schemas"]["RolloutSummary"];
         };
         NamespacedService: {
             description?: string;
@@ -3078,7 +3120,7 @@ export interface components {
             token: string;
         };
         NodeChildren: {
-            children: components["schemas"]["NodeLine"][];
+            children: components["schemas"]["NodeSummary"][];
             next?: string;
             path: string;
             /** Format: int64 */
@@ -3093,45 +3135,6 @@ export interface components {
             /** Format: int64 */
             applied: number;
             sha256: string;
-        };
-        NodeLine: {
-            /** Format: int64 */
-            bytes: number;
-            /** Format: int64 */
-            children: number;
-            /** @enum {string} */
-            kind: "persistent" | "ephemeral" | "ttl" | "container";
-            /** Format: int64 */
-            modifiedRevision: number;
-            name: string;
-            session?: string;
-            ttlSeconds?: number;
-            /** Format: int64 */
-            version: number;
-        };
-        NodeShown: {
-            /** Format: int64 */
-            appliedPosition: number;
-            digest?: components["schemas"]["NodeDigest"];
-            /** Format: int64 */
-            diskBytes?: number;
-            /** Format: int64 */
-            diskFreeBytes?: number;
-            /** Format: int64 */
-            lag?: number;
-            /** Format: int64 */
-            logBytes: number;
-            name: string;
-            ready: boolean;
-            /** Format: int64 */
-            snapshotBytes: number;
-            /** Format: int64 */
-            startedMillis: number;
-            version: string;
-        };
-        NodesShown: {
-            nodes: components["schemas"]["NodeShown"][];
-            silentNodes: string[];
         };
         NodeStat: {
             attributes: {
@@ -3167,17 +3170,28 @@ export interface components {
             /** Format: int64 */
             version: number;
         };
+        NodeSummary: {
+            /** Format: int64 */
+            bytes: number;
+            /** Format: int64 */
+            children: number;
+            /** @enum {string} */
+            kind: "persistent" | "ephemeral" | "ttl" | "container";
+            /** Format: int64 */
+            modifiedRevision: number;
+            name: string;
+            session?: string;
+            ttlSeconds?: number;
+            /** Format: int64 */
+            version: number;
+        };
         NodeWritten: {
             path: string;
             /** Format: int64 */
             revision: number;
-            stat: components["schemas"]["Stat"];
+            stat: components["schemas"]["BasicStat"];
         };
-        Opening: {
-            owner?: string;
-            /** Format: int32 */
-            ttlSeconds?: number;
-        };
+        OptionalZone: string | null;
         Overridden: {
             item: string;
             /** Format: int32 */
@@ -3186,8 +3200,8 @@ export interface components {
             value: string;
         };
         PasswordBody: {
-            old?: string;
-            password?: string;
+            old: string;
+            password: string;
         };
         PermitHolder: {
             note?: string;
@@ -3200,7 +3214,7 @@ export interface components {
             /** Format: int64 */
             token: number;
         };
-        PermitStanding: {
+        PermitStatus: {
             held: boolean;
             /** Format: int64 */
             position?: number;
@@ -3239,9 +3253,21 @@ export interface components {
         };
         PollBody: {
             content?: boolean;
-            items: components["schemas"]["Known"][];
+            items: components["schemas"]["PolledItem"][];
             /** Format: int64 */
             revision?: number;
+        };
+        PolledItem: {
+            name: string;
+            namespace: string;
+            /** Format: int64 */
+            revision?: number;
+        };
+        PollResult: {
+            changed: components["schemas"]["ChangedItem"][];
+            more: boolean;
+            /** Format: int64 */
+            revision: number;
         };
         Pong: {
             pong: boolean;
@@ -3252,6 +3278,8 @@ export interface components {
             port: number;
             protocol?: string;
         };
+        /** Format: int32 */
+        PortNumber: number;
         PreviewBody: {
             appNamedLayers?: boolean;
             changes?: components["schemas"]["ItemChange"][];
@@ -3289,31 +3317,28 @@ export interface components {
             line?: number;
             value?: string;
         };
-        PropertyLine: {
-            item: string;
+        PropertyDiff: {
+            after?: components["schemas"]["DiffValue"];
+            before?: components["schemas"]["DiffValue"];
+            change: string;
             key: string;
-            kind: string;
-            /** Format: int32 */
-            line: number;
-            overrides: components["schemas"]["Overridden"][];
-            raw?: string;
-            references: string[];
-            /** Format: int64 */
-            revision: number;
-            secret?: boolean;
-            value: string;
-            writtenKey?: string;
         };
-        PropertyShown: {
-            key: string;
-            kind: string;
-            /** Format: int32 */
-            line: number;
-            name: string;
-            namespace: string;
+        ProposedChange: {
             /** Format: int64 */
-            revision: number;
-            value: string;
+            base?: number;
+            content?: string;
+            contentBase64?: string;
+            contentType?: string;
+            delete?: boolean;
+            description?: string;
+            item: string;
+            labels?: {
+                [key: string]: string;
+            };
+            owner?: string;
+            property?: components["schemas"]["PropertyChange"];
+            rollout?: components["schemas"]["PlannedRollout"];
+            secret?: boolean;
         };
         Protection: {
             /** Format: int32 */
@@ -3327,6 +3352,15 @@ export interface components {
             /** Format: int64 */
             untilMillis: number;
         };
+        QueueDetail: {
+            /** Format: int32 */
+            held: number;
+            items: components["schemas"]["QueueItemSummary"][];
+            /** Format: int32 */
+            length: number;
+            name: string;
+            next?: string;
+        };
         QueueItem: {
             /** Format: int64 */
             addedMillis: number;
@@ -3336,25 +3370,26 @@ export interface components {
             /** Format: int64 */
             id: number;
         };
-        QueueLine: {
+        QueueItemSummary: {
+            /** Format: int64 */
+            addedMillis: number;
+            contentType: string;
+            holder?: components["schemas"]["ItemHolder"];
+            /** Format: int64 */
+            id: number;
             /** Format: int32 */
-            held: number;
-            /** Format: int32 */
-            length: number;
-            name: string;
+            size: number;
         };
         QueuePage: {
             next?: string;
-            queues: components["schemas"]["QueueLine"][];
+            queues: components["schemas"]["QueueSummary"][];
         };
-        QueueShown: {
+        QueueSummary: {
             /** Format: int32 */
             held: number;
-            items: components["schemas"]["ItemLine"][];
             /** Format: int32 */
             length: number;
             name: string;
-            next?: string;
         };
         RecentChange: {
             action: string;
@@ -3377,14 +3412,16 @@ export interface components {
             changes: components["schemas"]["RecentChange"][];
             next?: string;
         };
-        Released: {
-            notHeld: string[];
-            released: string[];
+        ReleasePage: {
+            name: string;
+            namespace: string;
+            /** Format: int64 */
+            next?: number;
+            releases: components["schemas"]["ReleaseSummary"][];
             /** Format: int64 */
             revision: number;
-            session: string;
         };
-        ReleaseLine: {
+        ReleaseSummary: {
             action: string;
             at: string;
             author: string;
@@ -3405,22 +3442,6 @@ export interface components {
             /** Format: int32 */
             size: number;
         };
-        ReportKept: {
-            client: string;
-            name: string;
-            /** Format: int64 */
-            revision: number;
-        };
-        ReportLine: {
-            behind: boolean;
-            client: string;
-            earlier: components["schemas"]["Delivered"][];
-            failure?: string;
-            reported: string;
-            result: string;
-            /** Format: int64 */
-            revision: number;
-        };
         ReportPage: {
             /** Format: int32 */
             behind: number;
@@ -3434,10 +3455,16 @@ export interface components {
             next?: string;
             /** Format: int64 */
             ofRollout?: number;
-            reports: components["schemas"]["ReportLine"][];
+            reports: components["schemas"]["ClientReport"][];
             /** Format: int64 */
             revision: number;
-            revisions: components["schemas"]["RevisionReported"][];
+            revisions: components["schemas"]["RevisionCounts"][];
+        };
+        ReportRecorded: {
+            client: string;
+            name: string;
+            /** Format: int64 */
+            revision: number;
         };
         RequestComment: {
             action: string;
@@ -3446,6 +3473,15 @@ export interface components {
             message: string;
             /** Format: int64 */
             version: number;
+        };
+        RequestDetail: {
+            blocked?: string;
+            changes: components["schemas"]["RequestedItem"][];
+            comments: components["schemas"]["RequestComment"][];
+            namespace: string;
+            request: components["schemas"]["RequestSummary"];
+            warnings: string[];
+            why?: string;
         };
         RequestedItem: {
             /** Format: int64 */
@@ -3463,12 +3499,30 @@ export interface components {
             moved: boolean;
             owner?: string;
             problem?: string;
-            problems: components["schemas"]["Fault"][];
+            problems: components["schemas"]["ValidationError"][];
             rollout?: components["schemas"]["PlannedRollout"];
             secret: boolean;
             unified?: string;
         };
-        RequestLine: {
+        RequestPage: {
+            namespace: string;
+            /** Format: int64 */
+            next?: number;
+            requests: components["schemas"]["RequestSummary"][];
+            /** Format: int64 */
+            revision: number;
+        };
+        RequestsPerSecond: {
+            /** Format: int64 */
+            identityReads?: number;
+            /** Format: int64 */
+            identityWrites?: number;
+            /** Format: int64 */
+            namespaceReads?: number;
+            /** Format: int64 */
+            namespaceWrites?: number;
+        };
+        RequestSummary: {
             approvals: components["schemas"]["Approval"][];
             at?: string;
             author: string;
@@ -3486,33 +3540,6 @@ export interface components {
             /** Format: int64 */
             version: number;
         };
-        RequestPage: {
-            namespace: string;
-            /** Format: int64 */
-            next?: number;
-            requests: components["schemas"]["RequestLine"][];
-            /** Format: int64 */
-            revision: number;
-        };
-        RequestShown: {
-            blocked?: string;
-            changes: components["schemas"]["RequestedItem"][];
-            comments: components["schemas"]["RequestComment"][];
-            namespace: string;
-            request: components["schemas"]["RequestLine"];
-            warnings: string[];
-            why?: string;
-        };
-        RequestsPerSecond: {
-            /** Format: int32 */
-            identityReads?: number;
-            /** Format: int32 */
-            identityWrites?: number;
-            /** Format: int32 */
-            namespaceReads?: number;
-            /** Format: int32 */
-            namespaceWrites?: number;
-        };
         RequestWritten: {
             namespace: string;
             /** Format: int64 */
@@ -3520,27 +3547,7 @@ export interface components {
             /** Format: int64 */
             revision: number;
         };
-        Result: {
-            action: string;
-            /** Format: int64 */
-            heldBackSeconds?: number;
-            id?: string;
-            problem?: {
-                [key: string]: unknown;
-            };
-            /** Format: int64 */
-            revision?: number;
-            service?: string;
-            session?: string;
-            /** Format: int32 */
-            status: number;
-        };
-        Results: {
-            /** Format: int64 */
-            failed: number;
-            results: components["schemas"]["Result"][];
-        };
-        RevisionReported: {
+        RevisionCounts: {
             /** Format: int32 */
             applied: number;
             /** Format: int32 */
@@ -3559,10 +3566,40 @@ export interface components {
             on?: string;
             verbs?: string[];
         };
-        RoleList: {
-            roles: components["schemas"]["KnownRole"][];
+        RoleInfo: {
+            builtIn: boolean;
+            description: string;
+            grants: components["schemas"]["GrantInfo"][];
+            holders: string[];
+            name: string;
+            /** Format: int64 */
+            revision: number;
         };
-        RolloutLine: {
+        RoleList: {
+            roles: components["schemas"]["RoleInfo"][];
+        };
+        RolloutDetail: {
+            /** Format: int32 */
+            applied: number;
+            content?: string;
+            contentBase64?: string;
+            /** Format: int32 */
+            failed: number;
+            given?: boolean;
+            namespace: string;
+            /** Format: int64 */
+            revision: number;
+            rollout: components["schemas"]["RolloutSummary"];
+            why?: string;
+        };
+        RolloutPage: {
+            namespace: string;
+            next?: string;
+            /** Format: int64 */
+            revision: number;
+            rollouts: components["schemas"]["RolloutSummary"][];
+        };
+        RolloutSummary: {
             addresses: string[];
             author: string;
             begun: string;
@@ -3587,37 +3624,14 @@ export interface components {
             where: string;
             why?: string;
         };
-        RolloutPage: {
+        SchemaPage: {
             namespace: string;
             next?: string;
             /** Format: int64 */
             revision: number;
-            rollouts: components["schemas"]["RolloutLine"][];
+            schemas: components["schemas"]["SchemaSummary"][];
         };
-        RolloutShown: {
-            /** Format: int32 */
-            applied: number;
-            content?: string;
-            contentBase64?: string;
-            /** Format: int32 */
-            failed: number;
-            given?: boolean;
-            namespace: string;
-            /** Format: int64 */
-            revision: number;
-            rollout: components["schemas"]["RolloutLine"];
-            why?: string;
-        };
-        Row: {
-            kind: string;
-            /** Format: int32 */
-            newLine?: number;
-            newText?: string;
-            /** Format: int32 */
-            oldLine?: number;
-            oldText?: string;
-        };
-        SchemaLine: {
+        SchemaSummary: {
             created: string;
             modified: string;
             /** Format: int64 */
@@ -3626,13 +3640,6 @@ export interface components {
             /** Format: int32 */
             size: number;
             target: string;
-        };
-        SchemaPage: {
-            namespace: string;
-            next?: string;
-            /** Format: int64 */
-            revision: number;
-            schemas: components["schemas"]["SchemaLine"][];
         };
         SchemaWritten: {
             namespace: string;
@@ -3649,7 +3656,7 @@ export interface components {
             holders: components["schemas"]["PermitHolder"][];
             /** Format: int64 */
             holdersTotal: number;
-            keptBack: components["schemas"]["KeptBack"][];
+            keptBack: components["schemas"]["LockDelay"][];
             lockDelaySeconds: number;
             name: string;
             /** Format: int64 */
@@ -3665,7 +3672,19 @@ export interface components {
             /** Format: int32 */
             permits?: number;
         };
-        SemaphoreLine: {
+        SemaphorePage: {
+            next?: string;
+            semaphores: components["schemas"]["SemaphoreSummary"][];
+            /** Format: int64 */
+            total: number;
+        };
+        SemaphoreSettings: {
+            /** Format: int32 */
+            lockDelaySeconds?: number;
+            /** Format: int32 */
+            permits: number;
+        };
+        SemaphoreSummary: {
             /** Format: int64 */
             free: number;
             held: boolean;
@@ -3678,18 +3697,6 @@ export interface components {
             revision: number;
             /** Format: int64 */
             waiters: number;
-        };
-        SemaphorePage: {
-            next?: string;
-            semaphores: components["schemas"]["SemaphoreLine"][];
-            /** Format: int64 */
-            total: number;
-        };
-        SemaphoreSettings: {
-            /** Format: int32 */
-            lockDelaySeconds?: number;
-            /** Format: int32 */
-            permits: number;
         };
         Service: {
             description: string;
@@ -3712,12 +3719,66 @@ export interface components {
                 [key: string]: string;
             };
             owner?: string;
-            /** Format: int32 */
+            /** Format: int64 */
             protectionMaxSeconds?: number;
+            /** Format: double */
             protectionThreshold?: number;
             weights?: components["schemas"]["Weight"][];
         };
-        ServiceLine: {
+        ServiceInstance: {
+            address: string;
+            /** Format: int64 */
+            createdRevision: number;
+            draining?: boolean;
+            /** Format: int64 */
+            drainingSinceMillis?: number;
+            /** Format: int64 */
+            graceSeconds?: number;
+            health: components["schemas"]["Health"];
+            id: string;
+            kept?: boolean;
+            /** @enum {string} */
+            keptBy?: "service" | "zone";
+            maintenance?: string;
+            metadata: {
+                [key: string]: string;
+            };
+            /** Format: int64 */
+            port: number;
+            ports?: components["schemas"]["PortBody"][];
+            /** @description Reported by the least healthy component */
+            reason?: string;
+            region?: string;
+            /** Format: int64 */
+            revision: number;
+            session?: string;
+            tags: string[];
+            ttlSeconds?: number;
+            version?: string;
+            /** Format: int64 */
+            weight: number;
+            zone?: string;
+        };
+        ServicePage: {
+            next?: string;
+            services: components["schemas"]["ServiceSummary"][];
+            /**
+             * Format: int64
+             * @description The total count before filtering
+             */
+            total: number;
+        };
+        ServiceProtectionEnded: {
+            /** Format: int64 */
+            revision: number;
+            service: string;
+        };
+        ServiceReset: {
+            name: string;
+            /** Format: int64 */
+            revision: number;
+        };
+        ServiceSummary: {
             description?: string;
             /**
              * Format: int64
@@ -3739,35 +3800,10 @@ export interface components {
             /** Format: int64 */
             revision: number;
         };
-        ServicePage: {
-            next?: string;
-            services: components["schemas"]["ServiceLine"][];
-            /**
-             * Format: int64
-             * @description The total count before filtering
-             */
-            total: number;
-        };
-        ServiceProtectionEnded: {
+        SessionBody: {
+            owner?: string;
             /** Format: int64 */
-            revision: number;
-            service: string;
-        };
-        ServiceReset: {
-            name: string;
-            /** Format: int64 */
-            revision: number;
-        };
-        Session: {
-            id: string;
-            /** Format: int64 */
-            millisLeft?: number;
-            /** Format: int64 */
-            nodes: number;
-            /** Format: int64 */
-            openedMillis: number;
-            owner: string;
-            ttlSeconds: number;
+            ttlSeconds?: number;
         };
         SessionClosed: {
             id: string;
@@ -3776,7 +3812,10 @@ export interface components {
         };
         SessionDetail: {
             id: string;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description Reported only by the leader
+             */
             millisLeft?: number;
             /** Format: int64 */
             nodes: number;
@@ -3784,10 +3823,6 @@ export interface components {
             openedMillis: number;
             owner: string;
             paths: string[];
-            ttlSeconds: number;
-        };
-        SessionKept: {
-            id: string;
             ttlSeconds: number;
         };
         SessionOpened: {
@@ -3799,9 +3834,27 @@ export interface components {
         };
         SessionPage: {
             next?: string;
-            sessions: components["schemas"]["Session"][];
+            sessions: components["schemas"]["SessionSummary"][];
             /** Format: int64 */
             total: number;
+        };
+        SessionRenewed: {
+            id: string;
+            ttlSeconds: number;
+        };
+        SessionSummary: {
+            id: string;
+            /**
+             * Format: int64
+             * @description Reported only by the leader
+             */
+            millisLeft?: number;
+            /** Format: int64 */
+            nodes: number;
+            /** Format: int64 */
+            openedMillis: number;
+            owner: string;
+            ttlSeconds: number;
         };
         SettingsBody: {
             /** Format: int64 */
@@ -3816,40 +3869,6 @@ export interface components {
         SkippedFile: {
             file: string;
             why: string;
-        };
-        Stat: {
-            /** Format: int64 */
-            attributesVersion: number;
-            /** Format: int64 */
-            childrenCreated: number;
-            /** Format: int64 */
-            childrenMillis: number;
-            /** Format: int64 */
-            childrenRevision: number;
-            /** Format: int64 */
-            createdMillis: number;
-            /** Format: int64 */
-            createdRevision: number;
-            /** @enum {string} */
-            kind: "persistent" | "ephemeral" | "ttl" | "container";
-            /** Format: int64 */
-            modifiedMillis: number;
-            /** Format: int64 */
-            modifiedRevision: number;
-            session?: string;
-            ttlSeconds?: number;
-            /** Format: int64 */
-            version: number;
-        };
-        Step: {
-            action: string;
-            name: string;
-            problem?: string;
-            result?: string;
-            /** Format: int64 */
-            revision?: number;
-            secret?: boolean;
-            unified?: string;
         };
         Subscriber: {
             address: string;
@@ -3867,7 +3886,7 @@ export interface components {
             told?: number;
             userAgent: string;
         };
-        Subscribers: {
+        SubscriberList: {
             /** Format: int64 */
             notKept: number;
             service: string;
@@ -3876,12 +3895,7 @@ export interface components {
             /** Format: int64 */
             total: number;
         };
-        SyncDeleted: {
-            name: string;
-            /** Format: int64 */
-            revision: number;
-        };
-        SyncSettings: {
+        SyncConfigured: {
             lockDelaySeconds: number;
             name: string;
             /** Format: int64 */
@@ -3889,16 +3903,30 @@ export interface components {
             /** Format: int64 */
             revision: number;
         };
+        SyncDeleted: {
+            name: string;
+            /** Format: int64 */
+            revision: number;
+        };
+        SyncSummary: {
+            held: boolean;
+            /** Format: int64 */
+            holders: number;
+            name: string;
+            /** Format: int64 */
+            revision: number;
+            /** Format: int64 */
+            waiters: number;
+        };
         TcpCheck: {
             /** Format: int32 */
             healthyThreshold?: number;
             id: string;
-            /** @enum {string} */
-            initial?: "passing" | "warning" | "critical";
+            initial?: components["schemas"]["Health"];
             /** Format: int32 */
             intervalSeconds?: number;
             /** @description A port number, or the name of one of the instance's ports */
-            port?: number | string;
+            port?: components["schemas"]["PortNumber"] | string;
             secondOpinion?: boolean;
             /** Format: int32 */
             timeoutMillis?: number;
@@ -3910,38 +3938,23 @@ export interface components {
             /** Format: int32 */
             unhealthyThreshold?: number;
         };
-        ToDeregister: {
-            id: string;
-            service: string;
-        };
         TokenBody: {
             /** Format: int64 */
             expiresInSeconds?: number;
-            name?: string;
-            roles?: string[];
+            name: string;
+            roles: string[];
+        };
+        TokenInfo: {
+            created: string;
+            createdBy: string;
+            expires?: string;
+            lastUsed?: string;
+            name: string;
+            roles: string[];
         };
         TokenPage: {
             next?: string;
-            tokens: components["schemas"]["KnownToken"][];
-        };
-        Told: {
-            address: string;
-            /** Format: int32 */
-            instances: number;
-            /** Format: int64 */
-            revision: number;
-        };
-        ToRegister: {
-            id: string;
-            instance: components["schemas"]["InstanceBody"];
-            service: string;
-        };
-        ToRenew: {
-            id: string;
-            output?: string;
-            service: string;
-            /** @enum {string} */
-            status?: "pass" | "warn" | "fail";
+            tokens: components["schemas"]["TokenInfo"][];
         };
         Transfer: {
             /** Format: int32 */
@@ -3954,10 +3967,20 @@ export interface components {
             /** Format: int32 */
             replaced: number;
             skipped: components["schemas"]["SkippedFile"][];
-            steps: components["schemas"]["Step"][];
+            steps: components["schemas"]["TransferStep"][];
             /** Format: int32 */
             unchanged: number;
             warnings: string[];
+        };
+        TransferStep: {
+            action: string;
+            name: string;
+            problem?: string;
+            result?: string;
+            /** Format: int64 */
+            revision?: number;
+            secret?: boolean;
+            unified?: string;
         };
         Unresolved: {
             item: string;
@@ -3977,34 +4000,45 @@ export interface components {
             disabled?: boolean;
             drawPassword?: boolean;
             password?: string;
-            roles?: string[];
+            roles: string[];
+        };
+        UserInfo: {
+            created: string;
+            createdBy: string;
+            disabled: boolean;
+            lastSignIn?: string;
+            name: string;
+            /** Format: int64 */
+            revision: number;
+            roles: string[];
         };
         UserPage: {
             next?: string;
-            users: components["schemas"]["KnownUser"][];
+            users: components["schemas"]["UserInfo"][];
         };
-        Valued: {
-            kind: string;
+        ValidationError: {
             /** Format: int32 */
-            line: number;
-            value: string;
+            column?: number;
+            /** Format: int32 */
+            line?: number;
+            message: string;
+            pointer?: string;
+            schema?: string;
         };
-        WantedItem: {
-            /** Format: int64 */
-            base?: number;
-            content?: string;
-            contentBase64?: string;
-            contentType?: string;
-            delete?: boolean;
-            description?: string;
-            item: string;
-            labels?: {
-                [key: string]: string;
-            };
-            owner?: string;
-            property?: components["schemas"]["PropertyChange"];
-            rollout?: components["schemas"]["PlannedRollout"];
-            secret?: boolean;
+        WatchedItem: {
+            /** Format: int32 */
+            behind: number;
+            /** Format: int32 */
+            listeners: number;
+            name: string;
+            prefix?: boolean;
+        };
+        WatchedItemPage: {
+            items: components["schemas"]["WatchedItem"][];
+            next?: string;
+            /** Format: int32 */
+            notKept: number;
+            silentNodes: string[];
         };
         Weight: {
             /** Format: int32 */
@@ -4041,8 +4075,17 @@ export interface components {
         };
     };
     responses: {
+        /** @description Not modified, or the long poll timed out */
+        Status304: {
+            headers: {
+                ETag: components["headers"]["ETag"];
+                "Muster-Revision": components["headers"]["Muster-Revision"];
+                [name: string]: unknown;
+            };
+            content?: never;
+        };
         /** @description Malformed request: path, parameter, header, body or limit */
-        BadRequest: {
+        Status400: {
             headers: {
                 [name: string]: unknown;
             };
@@ -4050,8 +4093,8 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description The request conflicts with the current state of the resource */
-        Conflict: {
+        /** @description The token is missing or invalid */
+        Status401: {
             headers: {
                 [name: string]: unknown;
             };
@@ -4059,35 +4102,8 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description The cluster's storage quota is used up */
-        DataBudget: {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/problem+json": components["schemas"]["Problem"];
-            };
-        };
-        /** @description Permission denied, wrong session secret, or a write to a protected path */
-        Forbidden: {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/problem+json": components["schemas"]["Problem"];
-            };
-        };
-        /** @description The change history for the requested revision was compacted */
-        Gone: {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/problem+json": components["schemas"]["Problem"];
-            };
-        };
-        /** @description An unexpected error */
-        InternalError: {
+        /** @description Permission denied, wrong session secret, or a protected path */
+        Status403: {
             headers: {
                 [name: string]: unknown;
             };
@@ -4096,43 +4112,7 @@ export interface components {
             };
         };
         /** @description The resource does not exist */
-        NotFound: {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/problem+json": components["schemas"]["Problem"];
-            };
-        };
-        /** @description Not modified. For a long poll, nothing changed before the timeout */
-        NotModified: {
-            headers: {
-                ETag: components["headers"]["ETag"];
-                "Muster-Revision": components["headers"]["Muster-Revision"];
-                [name: string]: unknown;
-            };
-            content?: never;
-        };
-        /** @description A precondition failed, for example the expected revision */
-        PreconditionFailed: {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/problem+json": components["schemas"]["Problem"];
-            };
-        };
-        /** @description The request body exceeds the size limit */
-        TooLarge: {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/problem+json": components["schemas"]["Problem"];
-            };
-        };
-        /** @description A rate limit, or a limit on waiting requests or objects, was reached */
-        TooMany: {
+        Status404: {
             headers: {
                 [name: string]: unknown;
             };
@@ -4141,7 +4121,7 @@ export interface components {
             };
         };
         /** @description The request body did not arrive in time */
-        TooSlow: {
+        Status408: {
             headers: {
                 [name: string]: unknown;
             };
@@ -4149,8 +4129,8 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description Authentication is required, and the token is missing or invalid */
-        Unauthorized: {
+        /** @description The request conflicts with the current state */
+        Status409: {
             headers: {
                 [name: string]: unknown;
             };
@@ -4158,8 +4138,35 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description The cluster has no quorum, or the node did not reach a revision in time. For writes, `outcome` is `not-done` (not applied) or `unknown` (possibly applied) */
-        Unavailable: {
+        /** @description The changes after the requested revision were compacted */
+        Status410: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description A precondition failed, for example the expected revision */
+        Status412: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description The request body exceeds the size limit */
+        Status413: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description The Content-Type or Content-Encoding is not supported */
+        Status415: {
             headers: {
                 [name: string]: unknown;
             };
@@ -4168,7 +4175,7 @@ export interface components {
             };
         };
         /** @description The content is invalid; `problems` lists the errors */
-        Unprocessable: {
+        Status422: {
             headers: {
                 [name: string]: unknown;
             };
@@ -4176,8 +4183,35 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description The Content-Type of the request body is not supported */
-        UnsupportedMediaType: {
+        /** @description A rate limit or a quota was reached */
+        Status429: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description An unexpected error */
+        Status500: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description Temporarily unavailable. A write's `outcome` is `not-done` or `unknown` */
+        Status503: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description The storage quota is used up */
+        Status507: {
             headers: {
                 [name: string]: unknown;
             };
@@ -4187,104 +4221,34 @@ export interface components {
         };
     };
     parameters: {
-        /** @description The output format. `json` (default) includes the origin of each value; other formats contain only the content */
-        as: "json" | "properties" | "yaml" | "flat";
-        /** @description The author of the change, recorded in the history */
-        author: string;
-        /** @description The consumer's name, which determines its `subset` */
-        client: string;
-        /** @description The client's labels, for example `zone=a,tier=gold` */
-        clientLabels: string;
-        /** @description A unique client name. It appears in subscriber lists, and draining an instance waits for named clients */
-        clientName: string;
-        /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-        consistency: "local" | "linearizable";
-        /** @description The number of context lines around each change in `unified` (default 3) */
-        context: number;
-        /** @description The `next` value of the previous page */
-        cursor: string;
-        /** @description Includes a diff of each text item in `unified` */
-        diff: boolean;
-        /** @description Reports the changes without applying them */
-        dryRun: boolean;
-        /** @description File extensions of the application's layers, lowest first, or `none` */
-        extensions: string;
-        /** @description Includes only services with unhealthy instances, even if those are still served */
-        failing: boolean;
+        /** @description The client's labels for canaries, for example `zone=a,tier=gold` */
+        CLIENT_LABELS: string;
+        /** @description A unique client name, for subscriber lists, canaries and draining */
+        CLIENT_NAME: string;
         /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-        fence: string;
-        /** @description Lets an operator act without the session secret. The action is audited */
-        force: boolean;
-        /** @description `compact` returns each instance as an array of id, address, port, weight and zone. It omits instances taken out of traffic and is not paginated */
-        form: "compact";
-        /** @description Starts the stream after this revision */
-        from: number;
-        /** @description `passing` returns instances that accept new traffic; `warning` also returns those with a warning. The default is all instances, including those taken out of traffic (except in the compact form) */
-        health: "passing" | "warning";
-        /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
-        ifAbsent: "*";
-        /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-        ifMatch: string;
+        FENCE: string;
+        /** @description `*` requires that the resource does not exist */
+        IF_ABSENT: "*";
+        /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+        IF_MATCH: string;
         /** @description The ETag of the client's cached copy */
-        ifNoneMatch: string;
-        /** @description A hierarchical name. Slashes separate segments and must not be encoded */
-        item: string;
-        /** @description Comma-separated items to use below the application's layers; `name?` is optional */
-        items: string;
-        /** @description The id of the last event received, to resume a stream. Overrides `from` */
-        lastEventId: number;
-        /** @description The maximum number of results */
-        limit: number;
-        /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
-        message: string;
-        /** @description Delays the response until this node has applied the given revision */
-        minRevision: number;
-        /** @description `mirror` deletes items missing from the source; `merge` (default) keeps them */
-        mode: "merge" | "mirror";
-        /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-        namespace: string;
-        /** @description The effect of closing the stream: `expire` (default) starts the session's TTL; `end` ends the session immediately */
-        onClose: "expire" | "end";
-        /** @description Includes only instances with this named port. The compact form returns that port */
-        port: string;
-        /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-        prefer: string;
-        /** @description Includes only items whose names start with this prefix */
-        prefix: string;
-        /** @description Comma-separated profiles. Later profiles override earlier ones */
-        profile: string;
-        /** @description The property key, for example `db.url` or `hosts[0]` */
-        propertyKey: string;
-        /** @description The consumer's region. Its zones are preferred over those in other regions */
-        region: string;
-        /** @description `false` leaves references unresolved */
-        resolve: boolean;
-        /** @description Includes a side-by-side diff of all lines in `rows` */
-        rows: boolean;
+        IF_NONE_MATCH: string;
+        /** @description Resumes a stream after this event. Overrides `from` */
+        LAST_EVENT_ID: number;
+        /** @description Delays the response until this node has applied the revision */
+        MIN_REVISION: number;
+        /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+        PREFER: string;
         /** @description The secret returned when the session was created */
-        sessionSecret: string;
-        /** @description The secret of the owning session. Required if the request names a session */
-        sessionSecretIfBound: string;
-        /** @description The session's secret; not needed with `force=true` */
-        sessionSecretIfForOneself: string;
-        /** @description Omits more distant instances if at least this many nearer ones are available */
-        spillBelow: number;
-        /** @description Whether the session stays in the queue after the wait times out */
-        stay: boolean;
-        /** @description Returns a stable subset of at most this many instances per `client`. Subsets are spread across all instances */
-        subset: number;
-        /** @description Comma-separated tags. An instance must have all of them */
-        tag: string;
-        /** @description Applies only to the claim acquired with this token */
-        token: number;
-        /** @description A selector over id, address, zone, region, version, tag.NAME and the metadata: `version in (2.0, 2.1), team=cart, !canary` */
-        where: string;
-        /** @description The consumer's zone. The nearest instances are listed first */
-        zone: string;
+        SESSION_SECRET: string;
+        /** @description Required if the request names a session */
+        SESSION_SECRET_IF_BOUND: string;
+        /** @description The session's secret; not needed with `force` */
+        SESSION_SECRET_UNLESS_FORCED: string;
     };
     requestBodies: never;
     headers: {
-        /** @description The revision that last modified the resource, in quotes. Use it in If-Match or If-None-Match */
+        /** @description The revision that last modified the resource, in quotes */
         ETag: string;
         /** @description The store revision that the response reflects */
         "Muster-Revision": number;
@@ -4296,27 +4260,27 @@ export interface operations {
     canI: {
         parameters: {
             query: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description A resource address, for example `/namespaces/shop/configs/web` */
                 on: string;
-                /** @description The name of the token to check. Without `token` or `user`, the caller is checked */
+                /** @description The name of a token to check instead of the caller */
                 token?: string;
-                /** @description The name of the user to check */
+                /** @description The name of a user to check instead of the caller */
                 user?: string;
-                /** @description read, write, publish, register, lock or admin */
+                /** @description read, reveal, write, publish, approve, register, lock or admin */
                 verb: string;
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path?: never;
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The decision */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4324,16 +4288,16 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Decided"];
+                    "application/json": components["schemas"]["AccessDecision"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     whoAmI: {
@@ -4345,7 +4309,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The caller's identity */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4353,15 +4317,16 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Caller"];
+                    "application/json": components["schemas"]["CallerInfo"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     changePassword: {
@@ -4377,7 +4342,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The password was changed and the browser has a new session */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4385,43 +4350,39 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Caller"];
+                    "application/json": components["schemas"]["CallerInfo"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     listRoles: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path?: never;
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description All roles, built-in roles first */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4432,23 +4393,24 @@ export interface operations {
                     "application/json": components["schemas"]["RoleList"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     getRole: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path: {
                 role: string;
@@ -4457,7 +4419,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The role */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4465,26 +4427,26 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["KnownRole"];
+                    "application/json": components["schemas"]["RoleInfo"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     putRole: {
         parameters: {
             query?: never;
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
-                "If-None-Match"?: components["parameters"]["ifAbsent"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+                /** @description `*` requires that the resource does not exist */
+                "If-None-Match"?: components["parameters"]["IF_ABSENT"];
             };
             path: {
                 role: string;
@@ -4497,7 +4459,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The role was updated */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4505,10 +4467,10 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["KnownRole"];
+                    "application/json": components["schemas"]["RoleInfo"];
                 };
             };
-            /** @description The role was created */
+            /** @description Created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4516,33 +4478,31 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["KnownRole"];
+                    "application/json": components["schemas"]["RoleInfo"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            412: components["responses"]["PreconditionFailed"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     deleteRole: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+            };
             path: {
                 role: string;
             };
@@ -4561,14 +4521,16 @@ export interface operations {
                     "application/json": components["schemas"]["Deleted"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     signIn: {
@@ -4584,7 +4546,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The browser is signed in until it is closed */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4592,24 +4554,21 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Caller"];
+                    "application/json": components["schemas"]["CallerInfo"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            408: components["responses"]["TooSlow"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     signOut: {
@@ -4621,7 +4580,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The browser is signed out */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4629,15 +4588,18 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Caller"];
+                    "application/json": components["schemas"]["CallerInfo"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     signOn: {
@@ -4663,34 +4625,35 @@ export interface operations {
                 };
                 content?: never;
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     listTokens: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path?: never;
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page of tokens */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4701,12 +4664,13 @@ export interface operations {
                     "application/json": components["schemas"]["TokenPage"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     createToken: {
@@ -4722,7 +4686,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The token was created */
+            /** @description Created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4733,23 +4697,18 @@ export interface operations {
                     "application/json": components["schemas"]["NewToken"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     deleteToken: {
@@ -4774,35 +4733,37 @@ export interface operations {
                     "application/json": components["schemas"]["Deleted"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     listUsers: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path?: never;
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page of users */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4813,23 +4774,24 @@ export interface operations {
                     "application/json": components["schemas"]["UserPage"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     getUser: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path: {
                 user: string;
@@ -4838,7 +4800,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The user */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4846,26 +4808,26 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["KnownUser"];
+                    "application/json": components["schemas"]["UserInfo"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     putUser: {
         parameters: {
             query?: never;
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
-                "If-None-Match"?: components["parameters"]["ifAbsent"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+                /** @description `*` requires that the resource does not exist */
+                "If-None-Match"?: components["parameters"]["IF_ABSENT"];
             };
             path: {
                 user: string;
@@ -4878,7 +4840,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The user was updated */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4889,7 +4851,7 @@ export interface operations {
                     "application/json": components["schemas"]["WrittenUser"];
                 };
             };
-            /** @description The user was created */
+            /** @description Created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -4900,31 +4862,28 @@ export interface operations {
                     "application/json": components["schemas"]["WrittenUser"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     deleteUser: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+            };
             path: {
                 user: string;
             };
@@ -4943,13 +4902,16 @@ export interface operations {
                     "application/json": components["schemas"]["Deleted"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     listAudit: {
@@ -4960,13 +4922,14 @@ export interface operations {
                 /** @description The author given by the caller */
                 author?: string;
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The caller's address */
                 from?: string;
                 /** @description The kind of identity. A token and a user can have the same name */
                 kind?: "token" | "user" | "certificate" | "single-sign-on";
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
+                /** @description The result of the action */
                 outcome?: "done" | "refused" | "failed" | "unknown";
                 /** @description The start of the time range, for example `2027-01-31T08:00:00Z` */
                 since?: string;
@@ -4994,34 +4957,35 @@ export interface operations {
                     "application/json": components["schemas"]["AuditPage"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     listActs: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path?: never;
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page of audit events */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5029,15 +4993,16 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ActPage"];
+                    "application/json": components["schemas"]["AuditEventPage"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     checkAudit: {
@@ -5049,7 +5014,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The result for each node */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5060,36 +5025,37 @@ export interface operations {
                     "application/json": components["schemas"]["CheckedJournals"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     exportAudit: {
         parameters: {
             query?: {
-                /** @description See `GET /audit` */
+                /** @description An action such as `config.put`, or a category such as `config` */
                 action?: string;
-                /** @description See `GET /audit` */
+                /** @description The author given by the caller */
                 author?: string;
-                /** @description See `GET /audit` */
+                /** @description The caller's address */
                 from?: string;
-                /** @description See `GET /audit` */
-                kind?: string;
+                /** @description The kind of identity. A token and a user can have the same name */
+                kind?: "token" | "user" | "certificate" | "single-sign-on";
                 /** @description Exports only this node's records */
                 node?: string;
-                /** @description See `GET /audit` */
-                outcome?: string;
-                /** @description See `GET /audit` */
+                /** @description The result of the action */
+                outcome?: "done" | "refused" | "failed" | "unknown";
+                /** @description The start of the time range, for example `2027-01-31T08:00:00Z` */
                 since?: string;
-                /** @description See `GET /audit` */
+                /** @description A resource such as `namespaces/shop`, including everything under it */
                 subject?: string;
-                /** @description See `GET /audit` */
+                /** @description The end of the time range */
                 until?: string;
-                /** @description See `GET /audit` */
+                /** @description The name of a token, user, certificate or single sign-on identity */
                 who?: string;
             };
             header?: never;
@@ -5109,23 +5075,24 @@ export interface operations {
                     "application/x-ndjson": string;
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     listAllChangeRequests: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
                 /** @description Only requests whose scheduled publication failed */
                 missed?: boolean;
                 /** @description Only open and scheduled requests */
@@ -5133,18 +5100,18 @@ export interface operations {
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path?: never;
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page of change requests */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5155,13 +5122,14 @@ export interface operations {
                     "application/json": components["schemas"]["AllRequestsPage"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     listChanges: {
@@ -5169,33 +5137,33 @@ export interface operations {
             query?: {
                 /** @description Filters by author (exact match) */
                 author?: string;
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
                 /** @description Filters by namespace */
                 namespace?: string;
-                /** @description Includes only items whose names start with this prefix */
-                prefix?: components["parameters"]["prefix"];
+                /** @description Filters by item name prefix */
+                prefix?: string;
                 /** @description Searches item names and messages (case-insensitive) */
                 search?: string;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path?: never;
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page of changes */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5206,14 +5174,14 @@ export interface operations {
                     "application/json": components["schemas"]["RecentChangePage"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     listClients: {
@@ -5222,7 +5190,7 @@ export interface operations {
                 /** @description Includes only clients that are out of date */
                 behind?: boolean;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
                 /** @description Searches client names, addresses and user agents (case-insensitive) */
                 search?: string;
             };
@@ -5232,7 +5200,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The most outdated clients and the total count */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5240,26 +5208,27 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ClientsShown"];
+                    "application/json": components["schemas"]["ClientList"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     clusterStatus: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path?: never;
             cookie?: never;
@@ -5277,23 +5246,59 @@ export interface operations {
                     "application/json": components["schemas"]["ClusterStatus"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    getBackup: {
+        parameters: {
+            query?: {
+                /** @description `local` works without a quorum, but may miss acknowledged writes */
+                consistency?: "local" | "linearizable";
+            };
+            header?: {
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The backup file */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/octet-stream": string;
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     clusterDigest: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path?: never;
             cookie?: never;
@@ -5311,12 +5316,13 @@ export interface operations {
                     "application/json": components["schemas"]["ClusterDigest"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     clusterMembers: {
@@ -5336,15 +5342,16 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Members"];
+                    "application/json": components["schemas"]["ClusterMemberList"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     clusterNodes: {
@@ -5359,7 +5366,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The status of each responding node, sorted by name, and the names of the others */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5367,26 +5374,27 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["NodesShown"];
+                    "application/json": components["schemas"]["ClusterNodeList"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     clusterSettings: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path?: never;
             cookie?: never;
@@ -5401,25 +5409,26 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ClusterSettings"];
+                    "application/json": components["schemas"]["ClusterSettingsInfo"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     setClusterSettings: {
         parameters: {
             query?: never;
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
-                "If-None-Match"?: components["parameters"]["ifAbsent"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+                /** @description `*` requires that the resource does not exist */
+                "If-None-Match"?: components["parameters"]["IF_ABSENT"];
             };
             path?: never;
             cookie?: never;
@@ -5438,52 +5447,48 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ClusterSettings"];
+                    "application/json": components["schemas"]["ClusterSettingsInfo"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            408: components["responses"]["TooSlow"];
-            412: components["responses"]["PreconditionFailed"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     listHosts: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path?: never;
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page of hosts, sorted by address */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5494,13 +5499,14 @@ export interface operations {
                     "application/json": components["schemas"]["HostPage"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     beginMaintenance: {
@@ -5518,7 +5524,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description All instances on the host are out of traffic */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5526,27 +5532,21 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Told"];
+                    "application/json": components["schemas"]["MaintenanceChanged"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     endMaintenance: {
@@ -5560,7 +5560,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The instances on the host receive traffic again */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5568,45 +5568,46 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Told"];
+                    "application/json": components["schemas"]["MaintenanceChanged"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     listNamespaces: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
-                /** @description Includes item and service counts. The response has no ETag and cannot be long-polled */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+                /** @description Includes usage counts. The response has no ETag and cannot be long-polled */
                 counts?: boolean;
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path?: never;
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page of namespaces, sorted by name */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5617,40 +5618,40 @@ export interface operations {
                     "application/json": components["schemas"]["NamespacePage"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     getNamespace: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description Includes usage counts. The response has no ETag and cannot be long-polled */
                 counts?: boolean;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The namespace */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5661,28 +5662,27 @@ export interface operations {
                     "application/json": components["schemas"]["Namespace"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     putNamespace: {
         parameters: {
             query?: never;
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
-                "If-None-Match"?: components["parameters"]["ifAbsent"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+                /** @description `*` requires that the resource does not exist */
+                "If-None-Match"?: components["parameters"]["IF_ABSENT"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
@@ -5692,7 +5692,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The namespace was updated or is unchanged */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5703,7 +5703,7 @@ export interface operations {
                     "application/json": components["schemas"]["NamespaceWritten"];
                 };
             };
-            /** @description The namespace was created */
+            /** @description Created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5714,46 +5714,39 @@ export interface operations {
                     "application/json": components["schemas"]["NamespaceWritten"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     deleteNamespace: {
         parameters: {
             query?: {
-                /** @description Also deletes its contents, in one revision. Otherwise the namespace must be empty */
+                /** @description Also deletes its contents. Otherwise it must be empty */
                 force?: boolean;
             };
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The namespace was deleted */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5764,40 +5757,40 @@ export interface operations {
                     "application/json": components["schemas"]["Deleted"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     listApplications: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The applications */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5808,43 +5801,42 @@ export interface operations {
                     "application/json": components["schemas"]["ApplicationList"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     listBarriers: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page of results, sorted by name */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5855,40 +5847,39 @@ export interface operations {
                     "application/json": components["schemas"]["BarrierPage"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     getBarrier: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
                 barrier: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The barrier's state. An unknown barrier is reported as not raised */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5896,17 +5887,17 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["BarrierShown"];
+                    "application/json": components["schemas"]["BarrierStatus"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     raiseBarrier: {
@@ -5914,18 +5905,17 @@ export interface operations {
             query?: never;
             header?: {
                 /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["fence"];
+                "Muster-Fence"?: components["parameters"]["FENCE"];
             };
             path: {
                 barrier: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The barrier was already raised */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5933,10 +5923,10 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["BarrierShown"];
+                    "application/json": components["schemas"]["BarrierStatus"];
                 };
             };
-            /** @description The barrier was raised */
+            /** @description Created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5944,19 +5934,19 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["BarrierShown"];
+                    "application/json": components["schemas"]["BarrierStatus"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     liftBarrier: {
@@ -5964,18 +5954,17 @@ export interface operations {
             query?: never;
             header?: {
                 /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["fence"];
+                "Muster-Fence"?: components["parameters"]["FENCE"];
             };
             path: {
                 barrier: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The barrier is lifted */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -5983,49 +5972,49 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["BarrierShown"];
+                    "application/json": components["schemas"]["BarrierStatus"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     listChangeRequests: {
         parameters: {
             query?: {
-                /** @description Only requests with lower numbers */
+                /** @description Includes only lower numbers. Pass `next` of the previous page */
                 before?: number;
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
                 /** @description Only open and scheduled requests */
                 open?: boolean;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page of change requests */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6036,28 +6025,27 @@ export interface operations {
                     "application/json": components["schemas"]["RequestPage"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     createChangeRequest: {
         parameters: {
             query?: {
                 /** @description The author of the change, recorded in the history */
-                author?: components["parameters"]["author"];
-                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
-                message?: components["parameters"]["message"];
+                author?: string;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
             };
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
@@ -6067,7 +6055,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The change request was created */
+            /** @description Created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6078,47 +6066,40 @@ export interface operations {
                     "application/json": components["schemas"]["RequestWritten"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["Unprocessable"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     getChangeRequest: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 number: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The request */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6126,32 +6107,31 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["RequestShown"];
+                    "application/json": components["schemas"]["RequestDetail"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     replaceChangeRequest: {
         parameters: {
             query?: {
                 /** @description The author of the change, recorded in the history */
-                author?: components["parameters"]["author"];
-                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
-                message?: components["parameters"]["message"];
+                author?: string;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
                 /** @description The expected version of the request */
                 version?: number;
             };
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 number: string;
             };
             cookie?: never;
@@ -6162,7 +6142,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The new version was stored */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6173,53 +6153,47 @@ export interface operations {
                     "application/json": components["schemas"]["RequestWritten"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["Unprocessable"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     advanceChangeRequest: {
         parameters: {
             query: {
+                /** @description The action to perform */
                 action: "approve" | "unapprove" | "reject" | "comment" | "rebase" | "publish";
                 /** @description Schedules the publication, for example `2027-01-31T06:00:00Z` */
                 at?: string;
                 /** @description The author of the change, recorded in the history */
-                author?: components["parameters"]["author"];
-                /** @description Lets an operator act without the session secret. The action is audited */
-                force?: components["parameters"]["force"];
-                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
-                message?: components["parameters"]["message"];
-                /** @description The expected version of the request. Required for `approve` and `reject` */
+                author?: string;
+                /** @description Publishes during a freeze. Requires `admin` on the namespace */
+                force?: boolean;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
+                /** @description The expected version of the request */
                 version?: number;
             };
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 number: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The action was performed or scheduled */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6230,39 +6204,38 @@ export interface operations {
                     "application/json": components["schemas"]["RequestWritten"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            422: components["responses"]["Unprocessable"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     withdrawChangeRequest: {
         parameters: {
             query?: {
                 /** @description The author of the change, recorded in the history */
-                author?: components["parameters"]["author"];
-                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
-                message?: components["parameters"]["message"];
+                author?: string;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
                 /** @description The expected version of the request */
                 version?: number;
             };
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 number: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The change request was withdrawn */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6273,33 +6246,34 @@ export interface operations {
                     "application/json": components["schemas"]["RequestWritten"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     listConfigs: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description Includes `content`, or `contentBase64` if the content is not UTF-8 */
                 content?: boolean;
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description Starts the stream after this revision */
-                from?: components["parameters"]["from"];
+                from?: number;
                 /** @description Filters by labels, such as `zone=eu,team` (`team` with any value). A page may then be short or empty and still have `next` */
                 label?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
                 /** @description Includes only items whose names start with this prefix */
-                prefix?: components["parameters"]["prefix"];
+                prefix?: string;
                 /** @description Filters by a substring of the name, ignoring case */
                 search?: string;
                 /** @description Filters by an exact substring of the content */
@@ -6307,25 +6281,26 @@ export interface operations {
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description The id of the last event received, to resume a stream. Overrides `from` */
-                "Last-Event-ID"?: components["parameters"]["lastEventId"];
-                /** @description A unique client name. It appears in subscriber lists, and draining an instance waits for named clients */
-                "Muster-Client"?: components["parameters"]["clientName"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Resumes a stream after this event. Overrides `from` */
+                "Last-Event-ID"?: components["parameters"]["LAST_EVENT_ID"];
+                /** @description A unique client name, for subscriber lists, canaries and draining */
+                "Muster-Client"?: components["parameters"]["CLIENT_NAME"];
+                /** @description The client's labels for canaries, for example `zone=a,tier=gold` */
+                "Muster-Labels"?: components["parameters"]["CLIENT_LABELS"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page of items, sorted by folder and name */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6337,15 +6312,15 @@ export interface operations {
                     "text/event-stream": string;
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            410: components["responses"]["Gone"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            410: components["responses"]["Status410"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     getConfig: {
@@ -6353,38 +6328,39 @@ export interface operations {
             query?: {
                 /** @description Returns the content at this time, such as `2026-01-31T14:05:00Z` */
                 at?: string;
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description Includes `content` or `contentBase64` in stream events */
                 content?: boolean;
                 /** @description Starts the stream after this revision */
-                from?: components["parameters"]["from"];
+                from?: number;
                 /** @description Returns the content of this release */
                 release?: number;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description The id of the last event received, to resume a stream. Overrides `from` */
-                "Last-Event-ID"?: components["parameters"]["lastEventId"];
-                /** @description A unique client name. It appears in subscriber lists, and draining an instance waits for named clients */
-                "Muster-Client"?: components["parameters"]["clientName"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Resumes a stream after this event. Overrides `from` */
+                "Last-Event-ID"?: components["parameters"]["LAST_EVENT_ID"];
+                /** @description A unique client name, for subscriber lists, canaries and draining */
+                "Muster-Client"?: components["parameters"]["CLIENT_NAME"];
+                /** @description The client's labels for canaries, for example `zone=a,tier=gold` */
+                "Muster-Labels"?: components["parameters"]["CLIENT_LABELS"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
-                item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The content */
+            /** @description The content, with the type that it was published with */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6393,59 +6369,62 @@ export interface operations {
                 };
                 content: {
                     "*/*": string;
+                    "application/octet-stream": string;
                     "text/event-stream": string;
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            410: components["responses"]["Gone"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            410: components["responses"]["Status410"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     putConfig: {
         parameters: {
             query?: {
                 /** @description The author of the change, recorded in the history */
-                author?: components["parameters"]["author"];
+                author?: string;
                 /** @description A description of the item. Unchanged if omitted */
                 description?: string;
                 /** @description Replaces all labels, such as `team=pay,zone=eu`. Unchanged if omitted */
                 labels?: string;
-                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
-                message?: components["parameters"]["message"];
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
                 /** @description The owner of the item; empty clears it. Unchanged if omitted */
                 owner?: string;
                 /** @description Encrypts the item and requires the reveal permission to read it. Unchanged if omitted */
                 secret?: boolean;
             };
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
-                "If-None-Match"?: components["parameters"]["ifAbsent"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+                /** @description `*` requires that the resource does not exist */
+                "If-None-Match"?: components["parameters"]["IF_ABSENT"];
                 /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["fence"];
+                "Muster-Fence"?: components["parameters"]["FENCE"];
             };
             path: {
-                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
-                item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody: {
             content: {
-                "*/*": string;
+                "application/octet-stream": string;
+                "application/yaml": string;
+                "text/plain": string;
+                "text/x-java-properties": string;
             };
         };
         responses: {
-            /** @description The item was replaced or is unchanged */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6456,7 +6435,7 @@ export interface operations {
                     "application/json": components["schemas"]["ItemWritten"];
                 };
             };
-            /** @description The item was created */
+            /** @description Created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6467,47 +6446,46 @@ export interface operations {
                     "application/json": components["schemas"]["ItemWritten"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["Unprocessable"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     deleteConfig: {
         parameters: {
             query?: {
                 /** @description The author of the change, recorded in the history */
-                author?: components["parameters"]["author"];
-                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
-                message?: components["parameters"]["message"];
+                author?: string;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
             };
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
                 /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["fence"];
+                "Muster-Fence"?: components["parameters"]["FENCE"];
             };
             path: {
-                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
-                item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The item was deleted */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6518,15 +6496,16 @@ export interface operations {
                     "application/json": components["schemas"]["Deleted"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     getConfigHead: {
@@ -6534,8 +6513,8 @@ export interface operations {
             query?: {
                 /** @description Returns the content at this time, such as `2026-01-31T14:05:00Z` */
                 at?: string;
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description Includes `content` or `contentBase64` in stream events */
                 content?: boolean;
                 /** @description Returns the content of this release */
@@ -6543,25 +6522,26 @@ export interface operations {
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description A unique client name. It appears in subscriber lists, and draining an instance waits for named clients */
-                "Muster-Client"?: components["parameters"]["clientName"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description A unique client name, for subscriber lists, canaries and draining */
+                "Muster-Client"?: components["parameters"]["CLIENT_NAME"];
+                /** @description The client's labels for canaries, for example `zone=a,tier=gold` */
+                "Muster-Labels"?: components["parameters"]["CLIENT_LABELS"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
-                item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The resource exists. The headers are the same as for GET */
+            /** @description The resource exists */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6570,37 +6550,36 @@ export interface operations {
                 };
                 content?: never;
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     patchConfig: {
         parameters: {
             query?: {
                 /** @description The author of the change, recorded in the history */
-                author?: components["parameters"]["author"];
+                author?: string;
                 /** @description In an item with several documents, selects the document that contains this line */
                 line?: number;
-                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
-                message?: components["parameters"]["message"];
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
             };
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
                 /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["fence"];
+                "Muster-Fence"?: components["parameters"]["FENCE"];
             };
             path: {
-                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
-                item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
             };
             cookie?: never;
         };
@@ -6610,7 +6589,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The item was patched or is unchanged */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6621,53 +6600,52 @@ export interface operations {
                     "application/json": components["schemas"]["ItemWritten"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["Unprocessable"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     copyConfigs: {
         parameters: {
             query: {
                 /** @description The author of the change, recorded in the history */
-                author?: components["parameters"]["author"];
+                author?: string;
                 /** @description Includes a diff of each text item in `unified` */
-                diff?: components["parameters"]["diff"];
+                diff?: boolean;
                 /** @description Reports the changes without applying them */
-                dryRun?: components["parameters"]["dryRun"];
+                dryRun?: boolean;
                 /** @description The namespace to copy from */
                 from: string;
-                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
-                message?: components["parameters"]["message"];
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
                 /** @description `mirror` deletes items missing from the source; `merge` (default) keeps them */
-                mode?: components["parameters"]["mode"];
+                mode?: "merge" | "mirror";
                 /** @description Includes only items whose names start with this prefix */
-                prefix?: components["parameters"]["prefix"];
+                prefix?: string;
             };
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The applied changes, or the planned changes of a dry run */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6678,46 +6656,45 @@ export interface operations {
                     "application/json": components["schemas"]["Transfer"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            422: components["responses"]["Unprocessable"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     listCounters: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page of results, sorted by name */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6728,40 +6705,39 @@ export interface operations {
                     "application/json": components["schemas"]["CounterPage"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     getCounter: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
                 counter: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The counter's value */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6769,34 +6745,33 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["CounterShown"];
+                    "application/json": components["schemas"]["CounterValue"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     putCounter: {
         parameters: {
             query?: never;
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
-                "If-None-Match"?: components["parameters"]["ifAbsent"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+                /** @description `*` requires that the resource does not exist */
+                "If-None-Match"?: components["parameters"]["IF_ABSENT"];
                 /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["fence"];
+                "Muster-Fence"?: components["parameters"]["FENCE"];
             };
             path: {
                 counter: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
@@ -6806,7 +6781,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The counter was updated */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6817,7 +6792,7 @@ export interface operations {
                     "application/json": components["schemas"]["CounterChanged"];
                 };
             };
-            /** @description The counter was created */
+            /** @description Created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6828,25 +6803,19 @@ export interface operations {
                     "application/json": components["schemas"]["CounterChanged"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     addToCounter: {
@@ -6854,12 +6823,11 @@ export interface operations {
             query?: never;
             header?: {
                 /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["fence"];
+                "Muster-Fence"?: components["parameters"]["FENCE"];
             };
             path: {
                 counter: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
@@ -6869,7 +6837,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The new and previous values */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6880,46 +6848,39 @@ export interface operations {
                     "application/json": components["schemas"]["CounterChanged"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     deleteCounter: {
         parameters: {
             query?: never;
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
                 /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["fence"];
+                "Muster-Fence"?: components["parameters"]["FENCE"];
             };
             path: {
                 counter: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The counter was deleted */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6930,46 +6891,46 @@ export interface operations {
                     "application/json": components["schemas"]["CounterDeleted"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     diffReleases: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
-                /** @description The number of context lines around each change in `unified` (default 3) */
-                context?: components["parameters"]["context"];
-                /** @description A release number, or 0 for empty content. Default: the release before `to` */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+                /** @description The number of context lines around each change in `unified` */
+                context?: number;
+                /** @description A release number, or 0 for no content. Default: the preceding one */
                 from?: number;
-                /** @description Includes a side-by-side diff of all lines in `rows` */
-                rows?: components["parameters"]["rows"];
-                /** @description A release number, or 0 for empty content. Default: the latest release */
+                /** @description Includes a side-by-side diff in `rows` */
+                rows?: boolean;
+                /** @description A release number, or 0 for no content. Default: the latest one */
                 to?: number;
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path: {
-                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
-                item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The differences */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -6980,46 +6941,45 @@ export interface operations {
                     "application/json": components["schemas"]["Diff"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     diffConfig: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
-                /** @description The number of context lines around each change in `unified` (default 3) */
-                context?: components["parameters"]["context"];
-                /** @description A release number, or 0 for empty content. Default: the latest release */
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+                /** @description The number of context lines around each change in `unified` */
+                context?: number;
+                /** @description A release number, or 0 for no content. Default: the preceding one */
                 from?: number;
-                /** @description Includes a side-by-side diff of all lines in `rows` */
-                rows?: components["parameters"]["rows"];
+                /** @description Includes a side-by-side diff in `rows` */
+                rows?: boolean;
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path: {
-                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
-                item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody: {
             content: {
-                "*/*": string;
+                "application/octet-stream": string;
             };
         };
         responses: {
-            /** @description The differences */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -7030,45 +6990,46 @@ export interface operations {
                     "application/json": components["schemas"]["Diff"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     listDoubleBarriers: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page of results, sorted by name */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -7079,40 +7040,39 @@ export interface operations {
                     "application/json": components["schemas"]["DoubleBarrierPage"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     getDoubleBarrier: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
                 barrier: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The members of the current round, then the waiting members, in arrival order */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -7120,17 +7080,17 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["DoubleBarrierShown"];
+                    "application/json": components["schemas"]["DoubleBarrierDetail"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     enterDoubleBarrier: {
@@ -7138,14 +7098,13 @@ export interface operations {
             query?: never;
             header: {
                 /** @description The secret returned when the session was created */
-                "Muster-Session-Secret": components["parameters"]["sessionSecret"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "Muster-Session-Secret": components["parameters"]["SESSION_SECRET"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
                 barrier: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 session: string;
             };
             cookie?: never;
@@ -7156,7 +7115,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The barrier is open */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -7164,10 +7123,10 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Entered"];
+                    "application/json": components["schemas"]["BarrierEntered"];
                 };
             };
-            /** @description The session has entered and is waiting for more members */
+            /** @description Accepted, but still waiting */
             202: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -7175,52 +7134,45 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Entered"];
+                    "application/json": components["schemas"]["BarrierEntered"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     leaveDoubleBarrier: {
         parameters: {
             query?: {
-                /** @description The round to wait for when repeating the request after leaving. Defaults to the open round */
+                /** @description The round to wait for after leaving. Defaults to the open round */
                 round?: number;
             };
             header: {
                 /** @description The secret returned when the session was created */
-                "Muster-Session-Secret": components["parameters"]["sessionSecret"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "Muster-Session-Secret": components["parameters"]["SESSION_SECRET"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
                 barrier: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 session: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The session has left. All members have left if `remaining` is 0 */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -7231,50 +7183,52 @@ export interface operations {
                     "application/json": components["schemas"]["BarrierLeft"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     getEffective: {
         parameters: {
             query?: {
-                /** @description The output format. `json` (default) includes the origin of each value; other formats contain only the content */
-                as?: components["parameters"]["as"];
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description The output format. Only `json` includes the origin of each value */
+                as?: "json" | "properties" | "yaml" | "flat";
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description File extensions of the application's layers, lowest first, or `none` */
-                extensions?: components["parameters"]["extensions"];
+                extensions?: string;
                 /** @description Comma-separated items to use below the application's layers; `name?` is optional */
-                items?: components["parameters"]["items"];
+                items?: string;
                 /** @description The client's labels, for example `zone=a,tier=gold` */
-                labels?: components["parameters"]["clientLabels"];
+                labels?: string;
                 /** @description Comma-separated profiles. Later profiles override earlier ones */
-                profile?: components["parameters"]["profile"];
+                profile?: string;
                 /** @description `false` leaves references unresolved */
-                resolve?: components["parameters"]["resolve"];
+                resolve?: boolean;
                 /** @description `false` returns published content only, even to a canary client */
                 rollouts?: boolean;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description A unique client name. It appears in subscriber lists, and draining an instance waits for named clients */
-                "Muster-Client"?: components["parameters"]["clientName"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description A unique client name, for subscriber lists, canaries and draining */
+                "Muster-Client"?: components["parameters"]["CLIENT_NAME"];
+                /** @description The client's labels for canaries, for example `zone=a,tier=gold` */
+                "Muster-Labels"?: components["parameters"]["CLIENT_LABELS"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
                 app: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
@@ -7288,58 +7242,49 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Configuration"] | {
-                        [key: string]: string;
-                    };
+                    "application/json": components["schemas"]["Configuration"] | components["schemas"]["FlatConfiguration"];
                     "application/yaml": string;
                     "text/x-java-properties": string;
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            /** @description The layers cannot be merged */
-            422: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     previewEffective: {
         parameters: {
             query?: {
-                /** @description The output format. `json` (default) includes the origin of each value; other formats contain only the content */
-                as?: components["parameters"]["as"];
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description The output format. Only `json` includes the origin of each value */
+                as?: "json" | "properties" | "yaml" | "flat";
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description Lists the changed keys with their old and new values. Requires `as=json` */
                 diff?: boolean;
                 /** @description File extensions of the application's layers, lowest first, or `none` */
-                extensions?: components["parameters"]["extensions"];
+                extensions?: string;
                 /** @description Comma-separated items to use below the application's layers; `name?` is optional */
-                items?: components["parameters"]["items"];
+                items?: string;
                 /** @description The client's labels, for example `zone=a,tier=gold` */
-                labels?: components["parameters"]["clientLabels"];
+                labels?: string;
                 /** @description Comma-separated profiles. Later profiles override earlier ones */
-                profile?: components["parameters"]["profile"];
+                profile?: string;
                 /** @description `false` leaves references unresolved */
-                resolve?: components["parameters"]["resolve"];
+                resolve?: boolean;
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path: {
                 app: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
@@ -7349,7 +7294,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The resulting configuration */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -7360,52 +7305,41 @@ export interface operations {
                     "application/json": components["schemas"]["Configuration"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            /** @description The changed layers cannot be merged */
-            422: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     listElections: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
@@ -7422,38 +7356,37 @@ export interface operations {
                     "application/json": components["schemas"]["ElectionPage"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     getElection: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description Starts the stream after this revision */
-                from?: components["parameters"]["from"];
+                from?: number;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description The id of the last event received, to resume a stream. Overrides `from` */
-                "Last-Event-ID"?: components["parameters"]["lastEventId"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Resumes a stream after this event. Overrides `from` */
+                "Last-Event-ID"?: components["parameters"]["LAST_EVENT_ID"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
                 election: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
@@ -7471,15 +7404,15 @@ export interface operations {
                     "text/event-stream": string;
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            410: components["responses"]["Gone"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            410: components["responses"]["Status410"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     putElection: {
@@ -7488,14 +7421,13 @@ export interface operations {
             header?: never;
             path: {
                 election: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["ElectionSettings"];
+                "application/json": components["schemas"]["LockSettings"];
             };
         };
         responses: {
@@ -7507,27 +7439,21 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["SyncSettings"];
+                    "application/json": components["schemas"]["SyncConfigured"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     deleteElection: {
@@ -7536,8 +7462,7 @@ export interface operations {
             header?: never;
             path: {
                 election: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
@@ -7554,156 +7479,30 @@ export interface operations {
                     "application/json": components["schemas"]["SyncDeleted"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     getCandidate: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path: {
                 election: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
-                session: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description The session is the leader */
-            200: {
-                headers: {
-                    ETag: components["headers"]["ETag"];
-                    "Muster-Revision": components["headers"]["Muster-Revision"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["CandidateStanding"];
-                };
-            };
-            /** @description The session is a waiting candidate */
-            202: {
-                headers: {
-                    ETag: components["headers"]["ETag"];
-                    "Muster-Revision": components["headers"]["Muster-Revision"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["CandidateStanding"];
-                };
-            };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-        };
-    };
-    campaign: {
-        parameters: {
-            query?: {
-                /** @description Whether the session stays in the queue after the wait times out */
-                stay?: components["parameters"]["stay"];
-            };
-            header: {
-                /** @description The secret returned when the session was created */
-                "Muster-Session-Secret": components["parameters"]["sessionSecret"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
-            };
-            path: {
-                election: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
-                session: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: {
-            content: {
-                "application/json": components["schemas"]["Proclamation"];
-            };
-        };
-        responses: {
-            /** @description The session is the leader */
-            200: {
-                headers: {
-                    ETag: components["headers"]["ETag"];
-                    "Muster-Revision": components["headers"]["Muster-Revision"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["CandidateStanding"];
-                };
-            };
-            /** @description The session is a waiting candidate */
-            202: {
-                headers: {
-                    ETag: components["headers"]["ETag"];
-                    "Muster-Revision": components["headers"]["Muster-Revision"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["CandidateStanding"];
-                };
-            };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
-        };
-    };
-    resign: {
-        parameters: {
-            query?: {
-                /** @description The author of the change, recorded in the history */
-                author?: components["parameters"]["author"];
-                /** @description Lets an operator act without the session secret. The action is audited */
-                force?: components["parameters"]["force"];
-                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
-                message?: components["parameters"]["message"];
-                /** @description Applies only to the claim acquired with this token */
-                token?: components["parameters"]["token"];
-            };
-            header?: {
-                /** @description The session's secret; not needed with `force=true` */
-                "Muster-Session-Secret"?: components["parameters"]["sessionSecretIfForOneself"];
-            };
-            path: {
-                election: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 session: string;
             };
             cookie?: never;
@@ -7718,34 +7517,152 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Released"];
+                    "application/json": components["schemas"]["CandidateStatus"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            /** @description Accepted, but still waiting */
+            202: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CandidateStatus"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    campaign: {
+        parameters: {
+            query?: {
+                /** @description Keeps the session in the queue after the request ends */
+                stay?: boolean;
+            };
+            header: {
+                /** @description The secret returned when the session was created */
+                "Muster-Session-Secret": components["parameters"]["SESSION_SECRET"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
+            };
+            path: {
+                election: string;
+                namespace: string;
+                session: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["Proclamation"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CandidateStatus"];
+                };
+            };
+            /** @description Accepted, but still waiting */
+            202: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CandidateStatus"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    resign: {
+        parameters: {
+            query?: {
+                /** @description The author of the change, recorded in the history */
+                author?: string;
+                /** @description Releases without the session's secret. Requires `admin` */
+                force?: boolean;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
+                /** @description Requires that the claim is held with this fencing token or term */
+                token?: number;
+            };
+            header?: {
+                /** @description The session's secret; not needed with `force` */
+                "Muster-Session-Secret"?: components["parameters"]["SESSION_SECRET_UNLESS_FORCED"];
+            };
+            path: {
+                election: string;
+                namespace: string;
+                session: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ClaimsReleased"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     proclaim: {
         parameters: {
             query?: {
-                /** @description Applies only to the claim acquired with this token */
-                token?: components["parameters"]["token"];
+                /** @description Requires that the claim is held with this fencing token or term */
+                token?: number;
             };
             header: {
                 /** @description The secret returned when the session was created */
-                "Muster-Session-Secret": components["parameters"]["sessionSecret"];
+                "Muster-Session-Secret": components["parameters"]["SESSION_SECRET"];
             };
             path: {
                 election: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 session: string;
             };
             cookie?: never;
@@ -7767,42 +7684,35 @@ export interface operations {
                     "application/json": components["schemas"]["Proclaimed"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     exportConfigs: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description Includes only items whose names start with this prefix */
-                prefix?: components["parameters"]["prefix"];
+                prefix?: string;
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
@@ -7819,89 +7729,36 @@ export interface operations {
                     "application/zip": string;
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            422: components["responses"]["Unprocessable"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     listGroups: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description A page of results, sorted by name */
-            200: {
-                headers: {
-                    ETag: components["headers"]["ETag"];
-                    "Muster-Revision": components["headers"]["Muster-Revision"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["GroupPage"];
-                };
-            };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-        };
-    };
-    getGroup: {
-        parameters: {
-            query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
-                /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
-                /** @description Starts the stream after this revision */
-                from?: components["parameters"]["from"];
-                /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
-            };
-            header?: {
-                /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description The id of the last event received, to resume a stream. Overrides `from` */
-                "Last-Event-ID"?: components["parameters"]["lastEventId"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
-            };
-            path: {
-                group: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
@@ -7915,40 +7772,90 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["GroupShown"];
+                    "application/json": components["schemas"]["GroupPage"];
+                };
+            };
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    getGroup: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+                /** @description The `next` value of the previous page */
+                cursor?: string;
+                /** @description Starts the stream after this revision */
+                from?: number;
+                /** @description The maximum number of results */
+                limit?: number;
+            };
+            header?: {
+                /** @description The ETag of the client's cached copy */
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Resumes a stream after this event. Overrides `from` */
+                "Last-Event-ID"?: components["parameters"]["LAST_EVENT_ID"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
+            };
+            path: {
+                group: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GroupDetail"];
                     "text/event-stream": string;
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            410: components["responses"]["Gone"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            410: components["responses"]["Status410"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     getMember: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
                 group: string;
                 id: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
@@ -7965,14 +7872,14 @@ export interface operations {
                     "application/json": components["schemas"]["GroupMember"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     joinGroup: {
@@ -7980,13 +7887,12 @@ export interface operations {
             query?: never;
             header: {
                 /** @description The secret returned when the session was created */
-                "Muster-Session-Secret": components["parameters"]["sessionSecret"];
+                "Muster-Session-Secret": components["parameters"]["SESSION_SECRET"];
             };
             path: {
                 group: string;
                 id: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
@@ -7996,7 +7902,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The member was already in the group */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8007,7 +7913,7 @@ export interface operations {
                     "application/json": components["schemas"]["MemberJoined"];
                 };
             };
-            /** @description The member joined the group */
+            /** @description Created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8018,24 +7924,18 @@ export interface operations {
                     "application/json": components["schemas"]["MemberJoined"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     leaveGroup: {
@@ -8043,19 +7943,18 @@ export interface operations {
             query?: never;
             header: {
                 /** @description The secret returned when the session was created */
-                "Muster-Session-Secret": components["parameters"]["sessionSecret"];
+                "Muster-Session-Secret": components["parameters"]["SESSION_SECRET"];
             };
             path: {
                 group: string;
                 id: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The member left the group */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8066,45 +7965,45 @@ export interface operations {
                     "application/json": components["schemas"]["MemberLeft"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     listHistories: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description Includes only deleted items */
                 deleted?: boolean;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page of item histories */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8115,45 +8014,44 @@ export interface operations {
                     "application/json": components["schemas"]["HistoryPage"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     listReleases: {
         parameters: {
             query?: {
-                /** @description Includes only releases with a lower number */
+                /** @description Includes only lower numbers. Pass `next` of the previous page */
                 before?: number;
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
-                item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page of releases */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8161,48 +8059,47 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["History"];
+                    "application/json": components["schemas"]["ReleasePage"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     rollBackConfig: {
         parameters: {
             query: {
                 /** @description The author of the change, recorded in the history */
-                author?: components["parameters"]["author"];
-                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
-                message?: components["parameters"]["message"];
-                /** @description The release number to roll back to */
+                author?: string;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
+                /** @description The release number */
                 rollback: number;
             };
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
-                "If-None-Match"?: components["parameters"]["ifAbsent"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+                /** @description `*` requires that the resource does not exist */
+                "If-None-Match"?: components["parameters"]["IF_ABSENT"];
                 /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["fence"];
+                "Muster-Fence"?: components["parameters"]["FENCE"];
             };
             path: {
-                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
-                item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The item was rolled back, or already matched the release */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8213,7 +8110,7 @@ export interface operations {
                     "application/json": components["schemas"]["ItemWritten"];
                 };
             };
-            /** @description The deleted item was restored */
+            /** @description Created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8224,60 +8121,59 @@ export interface operations {
                     "application/json": components["schemas"]["ItemWritten"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            422: components["responses"]["Unprocessable"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     importConfigs: {
         parameters: {
             query?: {
                 /** @description The author of the change, recorded in the history */
-                author?: components["parameters"]["author"];
+                author?: string;
                 /** @description The charset of text files that are not valid UTF-8 */
                 charset?: string;
                 /** @description Includes a diff of each text item in `unified` */
-                diff?: components["parameters"]["diff"];
+                diff?: boolean;
                 /** @description Reports the changes without applying them */
-                dryRun?: components["parameters"]["dryRun"];
+                dryRun?: boolean;
                 /** @description The environment to import from an Apollo export */
                 environment?: string;
                 /** @description The archive format; detected by default */
                 format?: "auto" | "muster" | "directory" | "nacos" | "consul" | "apollo";
-                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
-                message?: components["parameters"]["message"];
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
                 /** @description `mirror` deletes items missing from the source; `merge` (default) keeps them */
-                mode?: components["parameters"]["mode"];
+                mode?: "merge" | "mirror";
                 /** @description Import only this folder of the archive, with names relative to it */
                 root?: string;
                 /** @description The destination folder */
                 under?: string;
             };
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody: {
             content: {
-                "*/*": string;
+                "application/octet-stream": string;
             };
         };
         responses: {
-            /** @description The applied changes, or the planned changes of a dry run */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8288,31 +8184,31 @@ export interface operations {
                     "application/json": components["schemas"]["Transfer"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            413: components["responses"]["TooLarge"];
-            422: components["responses"]["Unprocessable"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     bulkInstances: {
         parameters: {
             query?: never;
             header?: {
-                /** @description The secret of the owning session. Required if the request names a session */
-                "Muster-Session-Secret"?: components["parameters"]["sessionSecretIfBound"];
+                /** @description Required if the request names a session */
+                "Muster-Session-Secret"?: components["parameters"]["SESSION_SECRET_IF_BOUND"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
@@ -8322,7 +8218,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description One result per entry */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8330,54 +8226,49 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Results"];
+                    "application/json": components["schemas"]["BulkResults"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     findKeys: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description A dotted key, such as `db.url` */
                 key?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
                 /** @description Lists the keys with this prefix. Cannot be combined with `key` */
                 prefix?: string;
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The result. `truncated` is true if the search reached a limit */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8388,35 +8279,34 @@ export interface operations {
                     "application/json": components["schemas"]["Keys"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     listListened: {
         parameters: {
             query?: {
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
                 /** @description Includes only items whose names start with this prefix */
-                prefix?: components["parameters"]["prefix"];
+                prefix?: string;
             };
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page of results, sorted by name */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8424,36 +8314,35 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ListenedItems"];
+                    "application/json": components["schemas"]["WatchedItemPage"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     listListeners: {
         parameters: {
             query?: {
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
             };
             header?: never;
             path: {
-                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
-                item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The item's listeners */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8461,39 +8350,38 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ItemListened"];
+                    "application/json": components["schemas"]["ListenerList"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     listLocks: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
@@ -8510,38 +8398,37 @@ export interface operations {
                     "application/json": components["schemas"]["LockPage"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     getLock: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description Starts the stream after this revision */
-                from?: components["parameters"]["from"];
+                from?: number;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description The id of the last event received, to resume a stream. Overrides `from` */
-                "Last-Event-ID"?: components["parameters"]["lastEventId"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Resumes a stream after this event. Overrides `from` */
+                "Last-Event-ID"?: components["parameters"]["LAST_EVENT_ID"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
                 lock: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
@@ -8559,15 +8446,15 @@ export interface operations {
                     "text/event-stream": string;
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            410: components["responses"]["Gone"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            410: components["responses"]["Status410"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     putLock: {
@@ -8576,8 +8463,7 @@ export interface operations {
             header?: never;
             path: {
                 lock: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
@@ -8595,27 +8481,21 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["SyncSettings"];
+                    "application/json": components["schemas"]["SyncConfigured"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     deleteLock: {
@@ -8624,8 +8504,7 @@ export interface operations {
             header?: never;
             path: {
                 lock: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
@@ -8642,156 +8521,30 @@ export interface operations {
                     "application/json": components["schemas"]["SyncDeleted"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     getLockClaim: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path: {
                 locks: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
-                session: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description The session holds the locks */
-            200: {
-                headers: {
-                    ETag: components["headers"]["ETag"];
-                    "Muster-Revision": components["headers"]["Muster-Revision"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["LockStanding"];
-                };
-            };
-            /** @description The session is waiting for the locks */
-            202: {
-                headers: {
-                    ETag: components["headers"]["ETag"];
-                    "Muster-Revision": components["headers"]["Muster-Revision"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["LockStanding"];
-                };
-            };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-        };
-    };
-    acquireLock: {
-        parameters: {
-            query?: {
-                /** @description Whether the session stays in the queue after the wait times out */
-                stay?: components["parameters"]["stay"];
-            };
-            header: {
-                /** @description The secret returned when the session was created */
-                "Muster-Session-Secret": components["parameters"]["sessionSecret"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
-            };
-            path: {
-                locks: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
-                session: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: {
-            content: {
-                "application/json": components["schemas"]["LockClaim"];
-            };
-        };
-        responses: {
-            /** @description The session holds the locks */
-            200: {
-                headers: {
-                    ETag: components["headers"]["ETag"];
-                    "Muster-Revision": components["headers"]["Muster-Revision"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["LockStanding"];
-                };
-            };
-            /** @description The session is waiting for the locks */
-            202: {
-                headers: {
-                    ETag: components["headers"]["ETag"];
-                    "Muster-Revision": components["headers"]["Muster-Revision"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["LockStanding"];
-                };
-            };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
-        };
-    };
-    releaseLock: {
-        parameters: {
-            query?: {
-                /** @description The author of the change, recorded in the history */
-                author?: components["parameters"]["author"];
-                /** @description Lets an operator act without the session secret. The action is audited */
-                force?: components["parameters"]["force"];
-                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
-                message?: components["parameters"]["message"];
-                /** @description Applies only to the claim acquired with this token */
-                token?: components["parameters"]["token"];
-            };
-            header?: {
-                /** @description The session's secret; not needed with `force=true` */
-                "Muster-Session-Secret"?: components["parameters"]["sessionSecretIfForOneself"];
-            };
-            path: {
-                locks: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 session: string;
             };
             cookie?: never;
@@ -8806,45 +8559,163 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Released"];
+                    "application/json": components["schemas"]["LockClaimStatus"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            /** @description Accepted, but still waiting */
+            202: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LockClaimStatus"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
-    getMetadata: {
+    acquireLock: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description Keeps the session in the queue after the request ends */
+                stay?: boolean;
             };
-            header?: {
-                /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+            header: {
+                /** @description The secret returned when the session was created */
+                "Muster-Session-Secret": components["parameters"]["SESSION_SECRET"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
-                item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                locks: string;
+                namespace: string;
+                session: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["LockClaim"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LockClaimStatus"];
+                };
+            };
+            /** @description Accepted, but still waiting */
+            202: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LockClaimStatus"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    releaseLock: {
+        parameters: {
+            query?: {
+                /** @description The author of the change, recorded in the history */
+                author?: string;
+                /** @description Releases without the session's secret. Requires `admin` */
+                force?: boolean;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
+                /** @description Requires that the claim is held with this fencing token or term */
+                token?: number;
+            };
+            header?: {
+                /** @description The session's secret; not needed with `force` */
+                "Muster-Session-Secret"?: components["parameters"]["SESSION_SECRET_UNLESS_FORCED"];
+            };
+            path: {
+                locks: string;
+                namespace: string;
+                session: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The metadata */
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ClaimsReleased"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    getMetadata: {
+        parameters: {
+            query?: {
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+            };
+            header?: {
+                /** @description The ETag of the client's cached copy */
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
+            };
+            path: {
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8855,35 +8726,34 @@ export interface operations {
                     "application/json": components["schemas"]["Metadata"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     putMetadata: {
         parameters: {
             query?: {
                 /** @description The author of the change, recorded in the history */
-                author?: components["parameters"]["author"];
-                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
-                message?: components["parameters"]["message"];
+                author?: string;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
             };
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
                 /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["fence"];
+                "Muster-Fence"?: components["parameters"]["FENCE"];
             };
             path: {
-                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
-                item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
             };
             cookie?: never;
         };
@@ -8893,7 +8763,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The metadata was replaced, or already matched */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8904,52 +8774,45 @@ export interface operations {
                     "application/json": components["schemas"]["ItemWritten"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     getProperty: {
         parameters: {
             query: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The property key, for example `db.url` or `hosts[0]` */
-                key: components["parameters"]["propertyKey"];
+                key: string;
                 /** @description In an item with several documents, selects the document that contains this line */
                 line?: number;
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path: {
-                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
-                item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The property */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -8957,42 +8820,41 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["PropertyShown"];
+                    "application/json": components["schemas"]["ItemProperty"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            422: components["responses"]["Unprocessable"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     putProperty: {
         parameters: {
             query: {
                 /** @description The author of the change, recorded in the history */
-                author?: components["parameters"]["author"];
+                author?: string;
                 /** @description The property key, for example `db.url` or `hosts[0]` */
-                key: components["parameters"]["propertyKey"];
+                key: string;
                 /** @description In an item with several documents, selects the document that contains this line */
                 line?: number;
-                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
-                message?: components["parameters"]["message"];
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
             };
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
                 /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["fence"];
+                "Muster-Fence"?: components["parameters"]["FENCE"];
             };
             path: {
-                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
-                item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
             };
             cookie?: never;
         };
@@ -9002,7 +8864,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The property was set or already had this value */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9013,51 +8875,50 @@ export interface operations {
                     "application/json": components["schemas"]["ItemWritten"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["Unprocessable"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     deleteProperty: {
         parameters: {
             query: {
                 /** @description The author of the change, recorded in the history */
-                author?: components["parameters"]["author"];
+                author?: string;
                 /** @description The property key, for example `db.url` or `hosts[0]` */
-                key: components["parameters"]["propertyKey"];
+                key: string;
                 /** @description In an item with several documents, selects the document that contains this line */
                 line?: number;
-                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
-                message?: components["parameters"]["message"];
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
             };
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
                 /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["fence"];
+                "Muster-Fence"?: components["parameters"]["FENCE"];
             };
             path: {
-                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
-                item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The property was removed */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9068,46 +8929,45 @@ export interface operations {
                     "application/json": components["schemas"]["ItemWritten"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            422: components["responses"]["Unprocessable"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     listQueues: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page of results, sorted by name */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9118,44 +8978,43 @@ export interface operations {
                     "application/json": components["schemas"]["QueuePage"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     getQueue: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 queue: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page of items, without their content */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9163,17 +9022,17 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["QueueShown"];
+                    "application/json": components["schemas"]["QueueDetail"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     takeItem: {
@@ -9181,13 +9040,12 @@ export interface operations {
             query?: never;
             header: {
                 /** @description The secret returned when the session was created */
-                "Muster-Session-Secret": components["parameters"]["sessionSecret"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "Muster-Session-Secret": components["parameters"]["SESSION_SECRET"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 queue: string;
                 session: string;
             };
@@ -9195,7 +9053,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The session holds the item until it is acknowledged or requeued, or the session ends */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9206,15 +9064,15 @@ export interface operations {
                     "application/json": components["schemas"]["ItemTaken"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     acknowledgeItem: {
@@ -9227,11 +9085,10 @@ export interface operations {
             };
             header: {
                 /** @description The secret returned when the session was created */
-                "Muster-Session-Secret": components["parameters"]["sessionSecret"];
+                "Muster-Session-Secret": components["parameters"]["SESSION_SECRET"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 queue: string;
                 session: string;
             };
@@ -9239,7 +9096,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The item was removed or requeued */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9250,15 +9107,16 @@ export interface operations {
                     "application/json": components["schemas"]["ItemReturned"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     addItem: {
@@ -9266,11 +9124,10 @@ export interface operations {
             query?: never;
             header?: {
                 /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["fence"];
+                "Muster-Fence"?: components["parameters"]["FENCE"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 queue: string;
             };
             cookie?: never;
@@ -9278,10 +9135,11 @@ export interface operations {
         requestBody: {
             content: {
                 "*/*": string;
+                "application/octet-stream": string;
             };
         };
         responses: {
-            /** @description The item was added. Item ids are increasing */
+            /** @description Created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9292,19 +9150,19 @@ export interface operations {
                     "application/json": components["schemas"]["ItemAdded"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     listReports: {
@@ -9312,36 +9170,35 @@ export interface operations {
             query?: {
                 /** @description Includes only clients whose latest revision is out of date */
                 behind?: boolean;
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description Includes only clients that failed to apply their latest revision, or the given `revision` */
                 failed?: boolean;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
                 /** @description Includes only clients that received this revision */
                 revision?: number;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
-                item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page of delivery reports */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9352,14 +9209,14 @@ export interface operations {
                     "application/json": components["schemas"]["ReportPage"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     putReport: {
@@ -9371,20 +9228,19 @@ export interface operations {
                 revision: number;
             };
             header?: {
-                /** @description A unique client name. It appears in subscriber lists, and draining an instance waits for named clients */
-                "Muster-Client"?: components["parameters"]["clientName"];
+                /** @description A unique client name, for subscriber lists, canaries and draining */
+                "Muster-Client"?: components["parameters"]["CLIENT_NAME"];
             };
             path: {
-                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
-                item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The report was recorded */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9392,47 +9248,104 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ReportKept"];
+                    "application/json": components["schemas"]["ReportRecorded"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    restoreNamespace: {
+        parameters: {
+            query?: {
+                /** @description The author of the change, recorded in the history */
+                author?: string;
+                /** @description Includes a diff of each text item in `unified` */
+                diff?: boolean;
+                /** @description Reports the changes without applying them */
+                dryRun?: boolean;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
+                /** @description `mirror` deletes items missing from the source; `merge` (default) keeps them */
+                mode?: "merge" | "mirror";
+                /** @description Restores only the items with this prefix, and no schemas or settings */
+                prefix?: string;
+            };
+            header?: {
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+            };
+            path: {
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Transfer"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     listRollouts: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page of rollouts */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9443,46 +9356,46 @@ export interface operations {
                     "application/json": components["schemas"]["RolloutPage"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     getRollout: {
         parameters: {
             query?: {
+                /** @description The client's IP address */
                 address?: string;
-                /** @description The consumer's name, which determines its `subset` */
-                client?: components["parameters"]["client"];
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description The client's name */
+                client?: string;
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The client's labels, for example `zone=eu,version=2.1` */
                 labels?: string;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
-                item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The rollout */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9490,66 +9403,67 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["RolloutShown"];
+                    "application/json": components["schemas"]["RolloutDetail"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     putRollout: {
         parameters: {
             query?: {
-                /** @description Comma-separated client addresses or ranges, for example `10.1.0.0/16` */
+                /** @description Comma-separated addresses or ranges, for example `10.1.0.0/16` */
                 addresses?: string;
                 /** @description The author of the change, recorded in the history */
-                author?: components["parameters"]["author"];
-                /** @description The item revision that the new content is based on. It must still be current */
+                author?: string;
+                /** @description The revision that the item must have */
                 base?: number;
                 /** @description Comma-separated client names */
                 clients?: string;
                 /** @description Targets this many of the named clients currently watching the item */
                 count?: number;
-                /** @description The number of clients that may fail to apply the new content. One more failure halts the rollout */
+                /** @description How many clients may fail (default 0). One more halts the rollout */
                 failures?: number;
-                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
-                message?: components["parameters"]["message"];
-                /** @description The percentage of clients to target, among those matching `where` if given */
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
+                /** @description The percentage of clients to target, among those matching `where` */
                 percent?: number;
-                /** @description Percentages with durations, for example `5:10m,25:1h,100`. A step of 100 publishes the content to all clients */
+                /** @description `paused` holds the current step; `halted` returns all clients to the published content */
+                state?: "running" | "paused" | "halted";
+                /** @description Percentages with durations, such as `5:10m,25:1h,100`. 100 promotes */
                 steps?: string;
-                /** @description A selector over client labels, for example `zone in (a, b), version != 1` */
+                /** @description A label selector, for example `zone in (a, b), version != 1` */
                 where?: string;
             };
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
-                "If-None-Match"?: components["parameters"]["ifAbsent"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+                /** @description `*` requires that the resource does not exist */
+                "If-None-Match"?: components["parameters"]["IF_ABSENT"];
                 /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["fence"];
+                "Muster-Fence"?: components["parameters"]["FENCE"];
             };
             path: {
-                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
-                item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody: {
             content: {
-                "*/*": string;
+                "application/octet-stream": string;
             };
         };
         responses: {
-            /** @description The rollout's content was replaced */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9560,7 +9474,7 @@ export interface operations {
                     "application/json": components["schemas"]["ItemWritten"];
                 };
             };
-            /** @description The rollout was started */
+            /** @description Created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9571,50 +9485,64 @@ export interface operations {
                     "application/json": components["schemas"]["ItemWritten"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["Unprocessable"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     changeRollout: {
         parameters: {
             query?: {
+                /** @description Comma-separated addresses or ranges, for example `10.1.0.0/16` */
+                addresses?: string;
                 /** @description The author of the change, recorded in the history */
-                author?: components["parameters"]["author"];
-                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
-                message?: components["parameters"]["message"];
+                author?: string;
+                /** @description Comma-separated client names */
+                clients?: string;
+                /** @description Targets this many of the named clients currently watching the item */
+                count?: number;
+                /** @description How many clients may fail (default 0). One more halts the rollout */
+                failures?: number;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
+                /** @description The percentage of clients to target, among those matching `where` */
+                percent?: number;
+                /** @description Publishes the content as a release */
                 promote?: boolean;
-                /** @description `paused` holds the current step; `halted` returns all clients to the published content; `running` resumes the rollout */
+                /** @description `paused` holds the current step; `halted` returns all clients to the published content */
                 state?: "running" | "paused" | "halted";
+                /** @description Percentages with durations, such as `5:10m,25:1h,100`. 100 promotes */
+                steps?: string;
+                /** @description A label selector, for example `zone in (a, b), version != 1` */
+                where?: string;
             };
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
                 /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["fence"];
+                "Muster-Fence"?: components["parameters"]["FENCE"];
             };
             path: {
-                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
-                item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The rollout was updated or promoted */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9625,39 +9553,38 @@ export interface operations {
                     "application/json": components["schemas"]["ItemWritten"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            422: components["responses"]["Unprocessable"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     dropRollout: {
         parameters: {
             query?: never;
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
                 /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["fence"];
+                "Muster-Fence"?: components["parameters"]["FENCE"];
             };
             path: {
-                /** @description A hierarchical name. Slashes separate segments and must not be encoded */
-                item: components["parameters"]["item"];
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The rollout was aborted */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9668,44 +9595,44 @@ export interface operations {
                     "application/json": components["schemas"]["Deleted"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     listSchemas: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page of schemas */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9716,33 +9643,32 @@ export interface operations {
                     "application/json": components["schemas"]["SchemaPage"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     getSchema: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 target: string;
             };
             cookie?: never;
@@ -9760,14 +9686,14 @@ export interface operations {
                     "application/schema+json": Record<string, never>;
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     putSchema: {
@@ -9775,20 +9701,19 @@ export interface operations {
             query?: {
                 /** @description `check` (default) or `allow`: whether existing items may violate it */
                 existing?: "check" | "allow";
-                /** @description `item` (default): the named item; `prefix`: all items in the named folder */
+                /** @description `item` (default): the named item; `prefix`: all items in the folder */
                 scope?: "item" | "prefix";
             };
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
-                "If-None-Match"?: components["parameters"]["ifAbsent"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+                /** @description `*` requires that the resource does not exist */
+                "If-None-Match"?: components["parameters"]["IF_ABSENT"];
                 /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["fence"];
+                "Muster-Fence"?: components["parameters"]["FENCE"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 target: string;
             };
             cookie?: never;
@@ -9799,7 +9724,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The schema was replaced or is unchanged */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9810,7 +9735,7 @@ export interface operations {
                     "application/json": components["schemas"]["SchemaWritten"];
                 };
             };
-            /** @description The schema was created */
+            /** @description Created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9821,47 +9746,40 @@ export interface operations {
                     "application/json": components["schemas"]["SchemaWritten"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["Unprocessable"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            422: components["responses"]["Status422"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     deleteSchema: {
         parameters: {
             query?: never;
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
                 /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["fence"];
+                "Muster-Fence"?: components["parameters"]["FENCE"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 target: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The schema was deleted */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -9872,38 +9790,38 @@ export interface operations {
                     "application/json": components["schemas"]["Deleted"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     listSemaphores: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
@@ -9920,37 +9838,36 @@ export interface operations {
                     "application/json": components["schemas"]["SemaphorePage"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     getSemaphore: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description Starts the stream after this revision */
-                from?: components["parameters"]["from"];
+                from?: number;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description The id of the last event received, to resume a stream. Overrides `from` */
-                "Last-Event-ID"?: components["parameters"]["lastEventId"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Resumes a stream after this event. Overrides `from` */
+                "Last-Event-ID"?: components["parameters"]["LAST_EVENT_ID"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 semaphore: string;
             };
             cookie?: never;
@@ -9969,15 +9886,15 @@ export interface operations {
                     "text/event-stream": string;
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            410: components["responses"]["Gone"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            410: components["responses"]["Status410"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     putSemaphore: {
@@ -9985,8 +9902,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 semaphore: string;
             };
             cookie?: never;
@@ -10005,27 +9921,21 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["SyncSettings"];
+                    "application/json": components["schemas"]["SyncConfigured"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     deleteSemaphore: {
@@ -10033,8 +9943,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 semaphore: string;
             };
             cookie?: never;
@@ -10052,155 +9961,29 @@ export interface operations {
                     "application/json": components["schemas"]["SyncDeleted"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     getPermits: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
-                semaphore: string;
-                session: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description The session holds the permits */
-            200: {
-                headers: {
-                    ETag: components["headers"]["ETag"];
-                    "Muster-Revision": components["headers"]["Muster-Revision"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["PermitStanding"];
-                };
-            };
-            /** @description The session is waiting for the permits */
-            202: {
-                headers: {
-                    ETag: components["headers"]["ETag"];
-                    "Muster-Revision": components["headers"]["Muster-Revision"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["PermitStanding"];
-                };
-            };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-        };
-    };
-    acquirePermits: {
-        parameters: {
-            query?: {
-                /** @description Whether the session stays in the queue after the wait times out */
-                stay?: components["parameters"]["stay"];
-            };
-            header: {
-                /** @description The secret returned when the session was created */
-                "Muster-Session-Secret": components["parameters"]["sessionSecret"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
-            };
-            path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
-                semaphore: string;
-                session: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: {
-            content: {
-                "application/json": components["schemas"]["SemaphoreClaim"];
-            };
-        };
-        responses: {
-            /** @description The session holds the permits */
-            200: {
-                headers: {
-                    ETag: components["headers"]["ETag"];
-                    "Muster-Revision": components["headers"]["Muster-Revision"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["PermitStanding"];
-                };
-            };
-            /** @description The session is waiting for the permits */
-            202: {
-                headers: {
-                    ETag: components["headers"]["ETag"];
-                    "Muster-Revision": components["headers"]["Muster-Revision"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["PermitStanding"];
-                };
-            };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
-        };
-    };
-    releasePermits: {
-        parameters: {
-            query?: {
-                /** @description The author of the change, recorded in the history */
-                author?: components["parameters"]["author"];
-                /** @description Lets an operator act without the session secret. The action is audited */
-                force?: components["parameters"]["force"];
-                /** @description The reason for the change, recorded in the history. For imports and copies, defaults to the source */
-                message?: components["parameters"]["message"];
-                /** @description Applies only to the claim acquired with this token */
-                token?: components["parameters"]["token"];
-            };
-            header?: {
-                /** @description The session's secret; not needed with `force=true` */
-                "Muster-Session-Secret"?: components["parameters"]["sessionSecretIfForOneself"];
-            };
-            path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 semaphore: string;
                 session: string;
             };
@@ -10216,49 +9999,167 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Released"];
+                    "application/json": components["schemas"]["PermitStatus"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            /** @description Accepted, but still waiting */
+            202: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PermitStatus"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    acquirePermits: {
+        parameters: {
+            query?: {
+                /** @description Keeps the session in the queue after the request ends */
+                stay?: boolean;
+            };
+            header: {
+                /** @description The secret returned when the session was created */
+                "Muster-Session-Secret": components["parameters"]["SESSION_SECRET"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
+            };
+            path: {
+                namespace: string;
+                semaphore: string;
+                session: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["SemaphoreClaim"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PermitStatus"];
+                };
+            };
+            /** @description Accepted, but still waiting */
+            202: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PermitStatus"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    releasePermits: {
+        parameters: {
+            query?: {
+                /** @description The author of the change, recorded in the history */
+                author?: string;
+                /** @description Releases without the session's secret. Requires `admin` */
+                force?: boolean;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
+                /** @description Requires that the claim is held with this fencing token or term */
+                token?: number;
+            };
+            header?: {
+                /** @description The session's secret; not needed with `force` */
+                "Muster-Session-Secret"?: components["parameters"]["SESSION_SECRET_UNLESS_FORCED"];
+            };
+            path: {
+                namespace: string;
+                semaphore: string;
+                session: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ClaimsReleased"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     listServices: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
-                /** @description Includes only services with unhealthy instances, even if those are still served */
-                failing?: components["parameters"]["failing"];
+                cursor?: string;
+                /** @description Includes only services with unhealthy instances, even if served */
+                failing?: boolean;
                 /** @description Starts the stream after this revision */
-                from?: components["parameters"]["from"];
+                from?: number;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
                 /** @description Case-insensitive substring of the service name */
                 search?: string;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description The id of the last event received, to resume a stream. Overrides `from` */
-                "Last-Event-ID"?: components["parameters"]["lastEventId"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Resumes a stream after this event. Overrides `from` */
+                "Last-Event-ID"?: components["parameters"]["LAST_EVENT_ID"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
             };
             cookie?: never;
         };
@@ -10276,215 +10177,33 @@ export interface operations {
                     "text/event-stream": string;
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            410: components["responses"]["Gone"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            410: components["responses"]["Status410"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     getService: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
-                service: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description The settings */
-            200: {
-                headers: {
-                    ETag: components["headers"]["ETag"];
-                    "Muster-Revision": components["headers"]["Muster-Revision"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["Service"];
-                };
-            };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-        };
-    };
-    putService: {
-        parameters: {
-            query?: never;
-            header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
-                "If-None-Match"?: components["parameters"]["ifAbsent"];
-                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["fence"];
-            };
-            path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
-                service: string;
-            };
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["ServiceBody"];
-            };
-        };
-        responses: {
-            /** @description The settings were replaced */
-            200: {
-                headers: {
-                    ETag: components["headers"]["ETag"];
-                    "Muster-Revision": components["headers"]["Muster-Revision"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["Service"];
-                };
-            };
-            /** @description The settings were created */
-            201: {
-                headers: {
-                    ETag: components["headers"]["ETag"];
-                    "Muster-Revision": components["headers"]["Muster-Revision"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["Service"];
-                };
-            };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
-        };
-    };
-    deleteService: {
-        parameters: {
-            query?: never;
-            header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["fence"];
-            };
-            path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
-                service: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description The settings were reset */
-            200: {
-                headers: {
-                    ETag: components["headers"]["ETag"];
-                    "Muster-Revision": components["headers"]["Muster-Revision"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["ServiceReset"];
-                };
-            };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-        };
-    };
-    listInstances: {
-        parameters: {
-            query?: {
-                /** @description The consumer's name, which determines its `subset` */
-                client?: components["parameters"]["client"];
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
-                /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
-                /** @description `compact` returns each instance as an array of id, address, port, weight and zone. It omits instances taken out of traffic and is not paginated */
-                form?: components["parameters"]["form"];
-                /** @description Starts the stream after this revision */
-                from?: components["parameters"]["from"];
-                /** @description `passing` returns instances that accept new traffic; `warning` also returns those with a warning. The default is all instances, including those taken out of traffic (except in the compact form) */
-                health?: components["parameters"]["health"];
-                /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
-                /** @description Includes only instances with this named port. The compact form returns that port */
-                port?: components["parameters"]["port"];
-                /** @description The consumer's region. Its zones are preferred over those in other regions */
-                region?: components["parameters"]["region"];
-                /** @description Omits more distant instances if at least this many nearer ones are available */
-                spillBelow?: components["parameters"]["spillBelow"];
-                /** @description Returns a stable subset of at most this many instances per `client`. Subsets are spread across all instances */
-                subset?: components["parameters"]["subset"];
-                /** @description Comma-separated tags. An instance must have all of them */
-                tag?: components["parameters"]["tag"];
-                /** @description A selector over id, address, zone, region, version, tag.NAME and the metadata: `version in (2.0, 2.1), team=cart, !canary` */
-                where?: components["parameters"]["where"];
-                /** @description The consumer's zone. The nearest instances are listed first */
-                zone?: components["parameters"]["zone"];
-            };
-            header?: {
-                /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description The id of the last event received, to resume a stream. Overrides `from` */
-                "Last-Event-ID"?: components["parameters"]["lastEventId"];
-                /** @description A unique client name. It appears in subscriber lists, and draining an instance waits for named clients */
-                "Muster-Client"?: components["parameters"]["clientName"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
-            };
-            path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 service: string;
             };
             cookie?: never;
@@ -10499,39 +10218,211 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["InstancePage"] | components["schemas"]["CompactInstances"];
+                    "application/json": components["schemas"]["Service"];
+                };
+            };
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+        };
+    };
+    putService: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+                /** @description `*` requires that the resource does not exist */
+                "If-None-Match"?: components["parameters"]["IF_ABSENT"];
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
+                "Muster-Fence"?: components["parameters"]["FENCE"];
+            };
+            path: {
+                namespace: string;
+                service: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ServiceBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Service"];
+                };
+            };
+            /** @description Created */
+            201: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Service"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    deleteService: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+                /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
+                "Muster-Fence"?: components["parameters"]["FENCE"];
+            };
+            path: {
+                namespace: string;
+                service: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ServiceReset"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    listInstances: {
+        parameters: {
+            query?: {
+                /** @description The consumer's name, which determines its `subset` */
+                client?: string;
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
+                /** @description The `next` value of the previous page */
+                cursor?: string;
+                /** @description `compact` returns each instance as an array of id, address, port, weight and zone. It omits instances taken out of traffic and is not paginated */
+                form?: "compact";
+                /** @description Starts the stream after this revision */
+                from?: number;
+                /** @description `passing` returns instances that accept new traffic; `warning` also returns those with a warning. The default is all instances, including those taken out of traffic (except in the compact form) */
+                health?: "passing" | "warning";
+                /** @description The maximum number of results */
+                limit?: number;
+                /** @description Requires this named port. The compact form returns that port */
+                port?: string;
+                /** @description The consumer's region. Its zones are preferred over others */
+                region?: string;
+                /** @description Omits more distant instances if this many nearer ones exist */
+                spillBelow?: number;
+                /** @description Returns a stable subset of at most this size for each `client` */
+                subset?: number;
+                /** @description Comma-separated tags. An instance must have all of them */
+                tag?: string;
+                /** @description A selector over id, address, zone, region, version, tag.NAME and the metadata: `version in (2.0, 2.1), team=cart, !canary` */
+                where?: string;
+                /** @description The consumer's zone. The nearest instances are listed first */
+                zone?: string;
+            };
+            header?: {
+                /** @description The ETag of the client's cached copy */
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Resumes a stream after this event. Overrides `from` */
+                "Last-Event-ID"?: components["parameters"]["LAST_EVENT_ID"];
+                /** @description A unique client name, for subscriber lists, canaries and draining */
+                "Muster-Client"?: components["parameters"]["CLIENT_NAME"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
+            };
+            path: {
+                namespace: string;
+                service: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["InstanceList"];
                     "text/event-stream": string;
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            410: components["responses"]["Gone"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            410: components["responses"]["Status410"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     getInstance: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 service: string;
             };
             cookie?: never;
@@ -10549,27 +10440,26 @@ export interface operations {
                     "application/json": components["schemas"]["InstanceDetail"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     registerInstance: {
         parameters: {
             query?: never;
             header?: {
-                /** @description The secret of the owning session. Required if the request names a session */
-                "Muster-Session-Secret"?: components["parameters"]["sessionSecretIfBound"];
+                /** @description Required if the request names a session */
+                "Muster-Session-Secret"?: components["parameters"]["SESSION_SECRET_IF_BOUND"];
             };
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 service: string;
             };
             cookie?: never;
@@ -10580,7 +10470,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The instance already existed and its lease was renewed */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -10591,7 +10481,7 @@ export interface operations {
                     "application/json": components["schemas"]["InstanceRegistered"];
                 };
             };
-            /** @description The instance was registered */
+            /** @description Created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -10602,37 +10492,30 @@ export interface operations {
                     "application/json": components["schemas"]["InstanceRegistered"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     deregisterInstance: {
         parameters: {
             query?: never;
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
             };
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 service: string;
             };
             cookie?: never;
@@ -10650,31 +10533,31 @@ export interface operations {
                     "application/json": components["schemas"]["InstanceRemoved"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     getDrain: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 service: string;
             };
             cookie?: never;
@@ -10689,29 +10572,28 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Drain"];
+                    "application/json": components["schemas"]["DrainStatus"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     drainInstance: {
         parameters: {
             query?: never;
             header?: {
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 service: string;
             };
             cookie?: never;
@@ -10726,17 +10608,18 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Drain"];
+                    "application/json": components["schemas"]["DrainStatus"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     undrainInstance: {
@@ -10745,8 +10628,7 @@ export interface operations {
             header?: never;
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 service: string;
             };
             cookie?: never;
@@ -10761,30 +10643,30 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Drain"];
+                    "application/json": components["schemas"]["DrainStatus"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     streamLease: {
         parameters: {
             query?: {
-                /** @description The effect of closing the stream: `expire` (default) starts the session's TTL; `end` ends the session immediately */
-                onClose?: components["parameters"]["onClose"];
+                /** @description On disconnect, `expire` (default) starts the TTL and `end` ends the session */
+                onClose?: "expire" | "end";
             };
             header?: never;
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 service: string;
             };
             cookie?: never;
@@ -10802,14 +10684,14 @@ export interface operations {
                     "text/event-stream": string;
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     renewLease: {
@@ -10818,8 +10700,7 @@ export interface operations {
             header?: never;
             path: {
                 id: string;
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 service: string;
             };
             cookie?: never;
@@ -10841,23 +10722,18 @@ export interface operations {
                     "application/json": components["schemas"]["LeaseRenewed"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     endProtection: {
@@ -10865,8 +10741,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 service: string;
             };
             cookie?: never;
@@ -10884,25 +10759,26 @@ export interface operations {
                     "application/json": components["schemas"]["ServiceProtectionEnded"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     listSubscribers: {
         parameters: {
             query?: {
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
             };
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 service: string;
             };
             cookie?: never;
@@ -10917,16 +10793,16 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Subscribers"];
+                    "application/json": components["schemas"]["SubscriberList"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     confirmSubscription: {
@@ -10934,8 +10810,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 service: string;
                 subscriber: string;
             };
@@ -10958,36 +10833,31 @@ export interface operations {
                     "application/json": components["schemas"]["Confirmed"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     putWeights: {
         parameters: {
             query?: never;
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
                 /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["fence"];
+                "Muster-Fence"?: components["parameters"]["FENCE"];
             };
             path: {
-                /** @description The namespace name: 1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit */
-                namespace: components["parameters"]["namespace"];
+                namespace: string;
                 service: string;
             };
             cookie?: never;
@@ -10998,7 +10868,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The weights were replaced; other settings are unchanged */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -11009,25 +10879,19 @@ export interface operations {
                     "application/json": components["schemas"]["Service"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     ping: {
@@ -11039,30 +10903,41 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The API is reachable */
+            /** @description OK */
             200: {
                 headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Pong"];
                 };
             };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     pollConfigs: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
             };
             header?: {
-                /** @description A unique client name. It appears in subscriber lists, and draining an instance waits for named clients */
-                "Muster-Client"?: components["parameters"]["clientName"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                /** @description A unique client name, for subscriber lists, canaries and draining */
+                "Muster-Client"?: components["parameters"]["CLIENT_NAME"];
+                /** @description The client's labels for canaries, for example `zone=a,tier=gold` */
+                "Muster-Labels"?: components["parameters"]["CLIENT_LABELS"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path?: never;
             cookie?: never;
@@ -11073,7 +10948,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The items that changed */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -11081,51 +10956,48 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Changes"];
+                    "application/json": components["schemas"]["PollResult"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            408: components["responses"]["TooSlow"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     prometheusTargets: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description `passing` returns instances that accept new traffic; `warning` also returns those with a warning. The default is all instances, including those taken out of traffic (except in the compact form) */
-                health?: components["parameters"]["health"];
+                health?: "passing" | "warning";
                 /** @description Filters by namespace */
                 namespace?: string;
-                /** @description Includes only instances with this named port. The compact form returns that port */
-                port?: components["parameters"]["port"];
+                /** @description Requires this named port. The compact form returns that port */
+                port?: string;
                 /** @description Filters by service. Requires `namespace` */
                 service?: string;
                 /** @description Comma-separated tags. An instance must have all of them */
-                tag?: components["parameters"]["tag"];
+                tag?: string;
                 /** @description A selector over id, address, zone, region, version, tag.NAME and the metadata: `version in (2.0, 2.1), team=cart, !canary` */
-                where?: components["parameters"]["where"];
+                where?: string;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path?: never;
             cookie?: never;
@@ -11143,42 +11015,42 @@ export interface operations {
                     "application/json": components["schemas"]["PrometheusTarget"][];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     listAllRollouts: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
-                /** @description Filters by state: `running`, `paused` or `halted` */
+                limit?: number;
+                /** @description Filters by state */
                 state?: "running" | "paused" | "halted";
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path?: never;
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page of rollouts */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -11189,36 +11061,37 @@ export interface operations {
                     "application/json": components["schemas"]["AllRolloutsPage"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     listAllServices: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
-                /** @description Includes only services with unhealthy instances, even if those are still served */
-                failing?: components["parameters"]["failing"];
+                cursor?: string;
+                /** @description Includes only services with unhealthy instances, even if served */
+                failing?: boolean;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
                 /** @description Case-insensitive substring of the service name */
                 search?: string;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path?: never;
             cookie?: never;
@@ -11236,28 +11109,29 @@ export interface operations {
                     "application/json": components["schemas"]["AllServicesPage"];
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     listSessions: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path?: never;
             cookie?: never;
@@ -11275,12 +11149,13 @@ export interface operations {
                     "application/json": components["schemas"]["SessionPage"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     openSession: {
@@ -11292,11 +11167,11 @@ export interface operations {
         };
         requestBody?: {
             content: {
-                "application/json": components["schemas"]["Opening"];
+                "application/json": components["schemas"]["SessionBody"];
             };
         };
         responses: {
-            /** @description The new session's id and secret */
+            /** @description Created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -11307,33 +11182,29 @@ export interface operations {
                     "application/json": components["schemas"]["SessionOpened"];
                 };
             };
-            /** @description Bad Request */
-            400: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            413: components["responses"]["TooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     getSession: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path: {
                 id: string;
@@ -11353,13 +11224,13 @@ export interface operations {
                     "application/json": components["schemas"]["SessionDetail"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     keepSession: {
@@ -11367,7 +11238,7 @@ export interface operations {
             query?: never;
             header: {
                 /** @description The secret returned when the session was created */
-                "Muster-Session-Secret": components["parameters"]["sessionSecret"];
+                "Muster-Session-Secret": components["parameters"]["SESSION_SECRET"];
             };
             path: {
                 id: string;
@@ -11384,16 +11255,18 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["SessionKept"];
+                    "application/json": components["schemas"]["SessionRenewed"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     closeSession: {
@@ -11401,7 +11274,7 @@ export interface operations {
             query?: never;
             header: {
                 /** @description The secret returned when the session was created */
-                "Muster-Session-Secret": components["parameters"]["sessionSecret"];
+                "Muster-Session-Secret": components["parameters"]["SESSION_SECRET"];
             };
             path: {
                 id: string;
@@ -11421,24 +11294,26 @@ export interface operations {
                     "application/json": components["schemas"]["SessionClosed"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     streamSession: {
         parameters: {
             query?: {
-                /** @description The effect of closing the stream: `expire` (default) starts the session's TTL; `end` ends the session immediately */
-                onClose?: components["parameters"]["onClose"];
+                /** @description On disconnect, `expire` (default) starts the TTL and `end` ends the session */
+                onClose?: "expire" | "end";
             };
             header: {
                 /** @description The secret returned when the session was created */
-                "Muster-Session-Secret": components["parameters"]["sessionSecret"];
+                "Muster-Session-Secret": components["parameters"]["SESSION_SECRET"];
             };
             path: {
                 id: string;
@@ -11458,39 +11333,42 @@ export interface operations {
                     "text/event-stream": string;
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     readNode: {
         parameters: {
             query?: {
-                children?: string;
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description Lists or watches the children */
+                children?: boolean;
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description Starts the stream after this revision */
-                from?: components["parameters"]["from"];
+                from?: number;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
-                recursive?: string;
-                stat?: string;
+                limit?: number;
+                /** @description Watches the whole subtree */
+                recursive?: boolean;
+                /** @description Returns the node's metadata */
+                stat?: boolean;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description The id of the last event received, to resume a stream. Overrides `from` */
-                "Last-Event-ID"?: components["parameters"]["lastEventId"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Resumes a stream after this event. Overrides `from` */
+                "Last-Event-ID"?: components["parameters"]["LAST_EVENT_ID"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
                 path: string;
@@ -11499,7 +11377,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description OK */
+            /** @description The data, or JSON with `stat` or `children` */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -11512,35 +11390,40 @@ export interface operations {
                     "text/event-stream": string;
                 };
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            410: components["responses"]["Gone"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            410: components["responses"]["Status410"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     writeNode: {
         parameters: {
             query?: {
-                container?: string;
-                parents?: string;
-                sequential?: string;
+                /** @description Creates a node that is deleted after its last child */
+                container?: boolean;
+                /** @description Creates missing ancestors */
+                parents?: boolean;
+                /** @description Appends a sequence number to the name */
+                sequential?: boolean;
+                /** @description Creates an ephemeral node in this session */
                 session?: string;
-                ttlSeconds?: string;
+                /** @description Creates a node that expires */
+                ttlSeconds?: number;
             };
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
-                /** @description `*` requires that the resource does not exist. Cannot be combined with If-Match */
-                "If-None-Match"?: components["parameters"]["ifAbsent"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+                /** @description `*` requires that the resource does not exist */
+                "If-None-Match"?: components["parameters"]["IF_ABSENT"];
                 /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["fence"];
-                /** @description The secret of the owning session. Required if the request names a session */
-                "Muster-Session-Secret"?: components["parameters"]["sessionSecretIfBound"];
+                "Muster-Fence"?: components["parameters"]["FENCE"];
+                /** @description Required if the request names a session */
+                "Muster-Session-Secret"?: components["parameters"]["SESSION_SECRET_IF_BOUND"];
             };
             path: {
                 path: string;
@@ -11553,7 +11436,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The data was set, or already matched */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -11564,7 +11447,7 @@ export interface operations {
                     "application/json": components["schemas"]["NodeWritten"];
                 };
             };
-            /** @description The node was created */
+            /** @description Created */
             201: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -11575,30 +11458,32 @@ export interface operations {
                     "application/json": components["schemas"]["NodeWritten"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            408: components["responses"]["TooSlow"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            413: components["responses"]["TooLarge"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
-            507: components["responses"]["DataBudget"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     deleteNode: {
         parameters: {
             query?: {
-                recursive?: string;
+                /** @description Also deletes the descendants */
+                recursive?: boolean;
             };
             header?: {
-                /** @description `"17"` requires that revision 17 last modified the resource; `*` requires that the resource exists */
-                "If-Match"?: components["parameters"]["ifMatch"];
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
                 /** @description Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only while each lock is held with its token */
-                "Muster-Fence"?: components["parameters"]["fence"];
+                "Muster-Fence"?: components["parameters"]["FENCE"];
             };
             path: {
                 path: string;
@@ -11618,37 +11503,41 @@ export interface operations {
                     "application/json": components["schemas"]["NodeDeleted"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            409: components["responses"]["Conflict"];
-            412: components["responses"]["PreconditionFailed"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     readNodeHead: {
         parameters: {
             query?: {
-                children?: string;
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description Lists or watches the children */
+                children?: boolean;
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
-                recursive?: string;
-                stat?: string;
+                limit?: number;
+                /** @description Watches the whole subtree */
+                recursive?: boolean;
+                /** @description Returns the node's metadata */
+                stat?: boolean;
             };
             header?: {
                 /** @description The ETag of the client's cached copy */
-                "If-None-Match"?: components["parameters"]["ifNoneMatch"];
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
-                /** @description `wait=30` turns a GET with If-None-Match into a long poll of at most 60 seconds */
-                Prefer?: components["parameters"]["prefer"];
+                "If-None-Match"?: components["parameters"]["IF_NONE_MATCH"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
+                /** @description `wait=30` waits up to 30 seconds. A GET also needs If-None-Match */
+                Prefer?: components["parameters"]["PREFER"];
             };
             path: {
                 path: string;
@@ -11657,7 +11546,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The resource exists. The headers are the same as for GET */
+            /** @description The resource exists */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -11666,36 +11555,36 @@ export interface operations {
                 };
                 content?: never;
             };
-            304: components["responses"]["NotModified"];
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            304: components["responses"]["Status304"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     listZones: {
         parameters: {
             query?: {
-                /** @description `local` (default) reads this node's state; `linearizable` includes every write already acknowledged by any node */
-                consistency?: components["parameters"]["consistency"];
+                /** @description `local` (default) reads this node's state; `linearizable` includes every acknowledged write */
+                consistency?: "local" | "linearizable";
                 /** @description The `next` value of the previous page */
-                cursor?: components["parameters"]["cursor"];
+                cursor?: string;
                 /** @description The maximum number of results */
-                limit?: components["parameters"]["limit"];
+                limit?: number;
             };
             header?: {
-                /** @description Delays the response until this node has applied the given revision */
-                "Muster-Min-Revision"?: components["parameters"]["minRevision"];
+                /** @description Delays the response until this node has applied the revision */
+                "Muster-Min-Revision"?: components["parameters"]["MIN_REVISION"];
             };
             path?: never;
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A page of results, sorted by name */
+            /** @description OK */
             200: {
                 headers: {
                     ETag: components["headers"]["ETag"];
@@ -11706,12 +11595,13 @@ export interface operations {
                     "application/json": components["schemas"]["ZonePage"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
         };
     };
     endProtectionOfZone: {
@@ -11736,13 +11626,15 @@ export interface operations {
                     "application/json": components["schemas"]["ZoneProtectionEnded"];
                 };
             };
-            400: components["responses"]["BadRequest"];
-            401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
-            404: components["responses"]["NotFound"];
-            429: components["responses"]["TooMany"];
-            500: components["responses"]["InternalError"];
-            503: components["responses"]["Unavailable"];
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
 }

@@ -37,11 +37,13 @@ export function Budget({ status }: { status: ClusterStatus }) {
         {...(used > HIGH && { variant: ProgressVariant.warning })}
       />
       <p className="muster-subtle">
-        {bytes(status.dataBytes)} of {bytes(status.dataCapacityBytes)} used. At the limit, new data is rejected. Deletes still succeed.
+        {bytes(status.dataBytes)} of {bytes(status.dataCapacityBytes)} used. At the limit, new data
+        is rejected. Deletes still succeed.
       </p>
       {status.dataCapacityBytes < status.dataBudgetBytes && (
         <p className="muster-subtle">
-          The smallest heap in the cluster cannot hold the budget of {bytes(status.dataBudgetBytes)}.
+          The smallest heap in the cluster cannot hold the budget of {bytes(status.dataBudgetBytes)}
+          .
         </p>
       )}
       {setting && settings.data && (

@@ -11,7 +11,11 @@ import { ThingScreen, type PageOf } from "./ThingScreen";
 
 /** Who is in, who waits to be let in, and how many it takes. */
 export function DoubleBarrierPage(of: PageOf) {
-  const barrier = useThing<Schemas["DoubleBarrierDetail"]>(of.namespace, "double-barriers", of.name);
+  const barrier = useThing<Schemas["DoubleBarrierDetail"]>(
+    of.namespace,
+    "double-barriers",
+    of.name,
+  );
   return (
     <ThingScreen
       of={of}

@@ -41,8 +41,12 @@ export function useForced(namespace: string, kind: Kind, name: string) {
     queryKey: ["coordination", "audit"],
     enabled: useCan("admin", "/audit"),
     queryFn: async ({ signal }) =>
-      (await get<Schemas["AuditEventPage"]>("audit/acts", { signal, query: { limit: AUDITED_MAX } }))
-        .records,
+      (
+        await get<Schemas["AuditEventPage"]>("audit/acts", {
+          signal,
+          query: { limit: AUDITED_MAX },
+        })
+      ).records,
     select: (records) =>
       records.filter(({ subject }) => subject === `namespaces/${namespace}/${kind}/${name}`),
     meta: { watches: ["/muster/audit/records"] },

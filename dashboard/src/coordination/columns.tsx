@@ -37,8 +37,13 @@ function State({ yes, on, off }: { yes: boolean; on: string; off: string }) {
 
 const COLUMNS = {
   locks: [
-    column<Schemas["SyncSummary"]>("State", ({ held }) => <State yes={held} on="held" off="free" />),
-    { ...column<Schemas["SyncSummary"]>("Holders", ({ holders }) => whole(holders)), wideOnly: true },
+    column<Schemas["SyncSummary"]>("State", ({ held }) => (
+      <State yes={held} on="held" off="free" />
+    )),
+    {
+      ...column<Schemas["SyncSummary"]>("Holders", ({ holders }) => whole(holders)),
+      wideOnly: true,
+    },
     column<Schemas["SyncSummary"]>("Waiting", ({ waiters }) => <Waiting count={waiters} />),
   ],
   elections: [

@@ -42,7 +42,10 @@ export function useActs() {
   return useInfiniteQuery({
     queryKey: ["events", "acts"],
     queryFn: ({ signal, pageParam }) =>
-      get<Schemas["AuditEventPage"]>("audit/acts", { query: { limit: PAGE, cursor: pageParam }, signal }),
+      get<Schemas["AuditEventPage"]>("audit/acts", {
+        query: { limit: PAGE, cursor: pageParam },
+        signal,
+      }),
     initialPageParam: undefined as string | undefined,
     getNextPageParam: (page) => page.next,
     meta: { watches: ["/muster/audit/records"] },

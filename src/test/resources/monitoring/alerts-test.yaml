@@ -29,6 +29,8 @@ tests:
         values: 100x70
       - series: 'muster_zones_protected{job="muster"}'
         values: 0x70
+      - series: 'muster_backup_last_success_timestamp_seconds{job="muster"}'
+        values: 0x10 -200000x60
     promql_expr_test:
       - expr: ALERTS
         eval_time: 10m
@@ -48,3 +50,4 @@ tests:
           - {labels: '{alertname="MusterMassFailure"}', value: 1}
           - {labels: '{alertname="MusterClockBehind"}', value: 1}
           - {labels: '{alertname="MusterBackupFailing"}', value: 1}
+          - {labels: '{alertname="MusterBackupStale"}', value: 1}

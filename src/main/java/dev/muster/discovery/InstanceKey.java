@@ -73,10 +73,6 @@ public record InstanceKey(String namespace, String service, String id) {
     return child.compareTo(FIRST_ID) >= 0;
   }
 
-  public Path namespacePath() {
-    return namespacePath(namespace);
-  }
-
   public Path servicePath() {
     return servicePath(namespace, service);
   }

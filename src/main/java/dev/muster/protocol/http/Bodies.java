@@ -44,15 +44,7 @@ public final class Bodies {
     return Uni.createFrom().emitter(emitter -> read(context, bytesMax, timeoutMillis, emitter));
   }
 
-  /**
-   * The body as JSON of a record's shape; see {@link Json} for how strict. At most {@link
-   * RequestLimits#JSON_BODY_BYTES_MAX}.
-   */
-  public static <T> Uni<T> json(RoutingContext context, Class<T> type) {
-    return json(context, type, RequestLimits.JSON_BODY_BYTES_MAX);
-  }
-
-  /** As {@link #json}, with a limit of its own; a worker reads what is large. */
+  /** Reads a JSON body strictly, as {@link Json} describes. A worker decodes a large one. */
   public static <T> Uni<T> json(RoutingContext context, Class<T> type, int bytesMax) {
     demandJson(context);
     return bytes(context, bytesMax)

@@ -13,8 +13,6 @@ import java.util.List;
  * collection's subtree revision. {@code "0"} stands for what does not exist.
  */
 public final class EntityTag {
-  /** The tag of what does not exist. */
-  public static final long ABSENT = 0;
 
   private static final String GZIP_END = "-" + ContentEncoding.GZIP + "\"";
 

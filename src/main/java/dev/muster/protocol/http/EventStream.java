@@ -206,8 +206,6 @@ public final class EventStream {
     return pending.subList(next, end);
   }
 
-  
-
   /** Large contents may be in it: not on the event loop, which has others to serve. */
   private void encodeElsewhere(List<Event> events) {
     encoding = true;

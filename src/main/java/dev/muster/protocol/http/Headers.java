@@ -12,7 +12,6 @@ import jakarta.ws.rs.core.MediaType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jboss.resteasy.reactive.common.util.MediaTypeHelper;
 import org.jspecify.annotations.Nullable;
 
@@ -104,12 +103,6 @@ public final class Headers {
       }
     }
     return 0; // other preferences may be ignored, says RFC 7240
-  }
-
-  /** A little less than asked for, at random, so that polls that began together do not end so. */
-  public static long jitteredMillis(int seconds) {
-    double cut = ThreadLocalRandom.current().nextDouble() * RequestLimits.WAIT_JITTER;
-    return Math.max(1, (long) (seconds * 1_000L * (1 - cut)));
   }
 
   /**

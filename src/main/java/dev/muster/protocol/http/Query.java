@@ -1,7 +1,6 @@
 package dev.muster.protocol.http;
 
 import dev.muster.service.ErrorCode;
-import dev.muster.service.RequestLimits;
 import dev.muster.service.ServiceException;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.ByteBuffer;
@@ -156,11 +155,6 @@ public final class Query {
       throw ServiceException.invalidParameter(
           name, "must be a timestamp with an offset, for example 2027-01-31T06:00:00Z");
     }
-  }
-
-  /** {@code ?limit=}. */
-  public int limit() {
-    return (int) number(LIMIT, RequestLimits.PAGE_ITEMS_DEFAULT, 1, RequestLimits.PAGE_ITEMS_MAX);
   }
 
   private static String decode(String raw) {

@@ -34,18 +34,6 @@ public record RequestPath(List<String> segments) {
     context.put(KEY, this);
   }
 
-  /** The segment at a position; {@code /api/v1/namespaces/shop} has {@code shop} at 3. */
-  public String segment(int index) {
-    return segments.get(index);
-  }
-
-  /** The segments from a position on, joined by slashes: a hierarchical name. */
-  public String from(int index) {
-    return segments.size() == index + 1
-        ? segments.get(index)
-        : String.join("/", segments.subList(index, segments.size()));
-  }
-
   /**
    * Reads a raw path.
    *

@@ -151,7 +151,7 @@ public class ClaimService {
 
   /** One call to {@link #acquire}. It waits until the session's queue entry is deleted. */
   private final class Acquisition extends Wait<State> {
-    private final Call call;
+    
     private final List<SyncKey> keys;
     private final Participant who;
     private final ClaimOptions options;
@@ -163,7 +163,7 @@ public class ClaimService {
 
     Acquisition(Call call, List<SyncKey> keys, Participant who, ClaimOptions options) {
       super(queries, call);
-      this.call = call;
+      
       this.keys = keys;
       this.who = who;
       this.options = options;
@@ -173,15 +173,16 @@ public class ClaimService {
 
     Uni<Versioned<Standing>> run(Map<SyncKey, Claim> wanted) {
       boolean waits = !options.timeout.isZero();
-      if (waits) {
-        waiting.checkCapacity(call);
-      }
+
       options.onDisconnect.accept(this::abandon);
       SortedMap<SyncKey, Claim> tagged = new TreeMap<>();
       wanted.forEach((key, claim) -> tagged.put(key, claim.by(request)));
+      Runnable release = waits ? reserve()::release : () -> {};
       return places
           .as(who, () -> claims.claim(tagged, who.session(), waits || options.stay))
           .flatMap(now -> waits && !now.isHeld() ? waitInQueue(now) : Uni.createFrom().item(now))
+          .onTermination()
+          .invoke(release)
           .map(now -> Versioned.at(ledger.local().revision(), now));
     }
 

@@ -91,7 +91,10 @@ public class TreeService {
     return Observation.of(
         node.stat().modifiedRevision(),
         () ->
-            new NodeData(InstanceMasking.visibleData(call, path, node), BasicStat.of(node.stat())));
+            new NodeData(
+                InstanceMasking.visibleData(call, path, node),
+                BasicStat.of(node.stat()),
+                InstanceMasking.applies(path, node)));
   }
 
   public Uni<Versioned<NodeStat>> stat(Call call, Path path, ReadOptions options) {

@@ -123,7 +123,8 @@ public final class TreeViews {
     }
   }
 
-  public record NodeData(Bytes data, BasicStat stat) {}
+  /** The data of an instance is caller-specific, because check headers may be masked. */
+  public record NodeData(Bytes data, BasicStat stat, boolean callerSpecific) {}
 
   public record NodeChildren(
       String path, List<NodeSummary> children, long total, @Nullable String next) {}

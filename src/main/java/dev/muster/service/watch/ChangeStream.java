@@ -11,6 +11,7 @@ import dev.muster.subscriber.Subscription;
 import dev.muster.watch.Changes;
 import dev.muster.watch.Scope;
 import io.smallrye.mutiny.Uni;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -113,7 +114,7 @@ public final class ChangeStream {
     return events.stream().mapToLong(event -> event.node().data().length()).sum();
   }
 
-public Call call() {
+  public Call call() {
     return call;
   }
 

@@ -52,13 +52,20 @@ public abstract class Wait<T> {
     return 1;
   }
 
+  /** Takes the ticket early, before work that must not happen if the wait would be rejected. */
+  protected final WaitingCalls.Ticket reserve() {
+    if (ticket == null) {
+      ticket = queries.waiting().enter(call, weight());
+    }
+    return ticket;
+  }
+
   /** Waits for slightly less than the timeout, so that polls that start together end apart. */
   public final Uni<T> start(Duration timeout) {
     return Uni.createFrom()
         .completionStage(
             () -> {
-              WaitingCalls.Ticket entered = queries.waiting().enter(call, weight());
-              ticket = entered;
+              WaitingCalls.Ticket entered = reserve();
               call.markWaited(timeout);
               if (Vertx.currentContext() == loop) {
                 guarded(() -> park(entered, timeout));

@@ -52,39 +52,39 @@ class EndpointPolicyTest {
   /** What an operation needs to pass validation: a query string or a JSON body. */
   private static final Map<String, String> SAMPLES =
       """
-    addToCounter {"add":1}
-    putCounter {"value":1}
-    copyConfigs from={from}
-    rollBackConfig rollback=1
-    getProperty key=a
-    putProperty key=a
-    deleteProperty key=a
-    findKeys key=a
-    canI verb=read&on=/
-    registerInstance {"address":"10.0.0.1","port":1}
+      addToCounter {"add":1}
+      putCounter {"value":1}
+      copyConfigs from={from}
+      rollBackConfig rollback=1
+      getProperty key=a
+      putProperty key=a
+      deleteProperty key=a
+      findKeys key=a
+      canI verb=read&on=/
+      registerInstance {"address":"10.0.0.1","port":1}
       advanceChangeRequest action=publish
       bulkInstances {"renew":[{"service":"a","id":"b"}]}
       pollConfigs {"items":[{"namespace":"a","name":"b","revision":0}]}
       joinGroup {"session":"1"}
-      putReport revision=1&result=applied
-    renewLease {"status":"pass"}
-    putWeights {"weights":[]}
-    confirmSubscription {"revision":1}
-    beginMaintenance {"reason":"a"}
-    setClusterSettings {"dataBudgetBytes":2000000}
-    putRole {"grants":[]}
-    createToken {"name":"a","roles":["reader"]}
-    putUser {"roles":["reader"]}
-    signIn {"token":"a"}
-    putSemaphore {"permits":1}
-    enterDoubleBarrier {"members":2}
-    createChangeRequest {"changes":[{"item":"a","content":"a"}]}
-    replaceChangeRequest {"changes":[{"item":"a","content":"a"}]}
-    previewEffective {"changes":[{"item":"a.yaml","content":"a: 1"}]}
-    putRollout percent=5
-    changeRollout percent=5
-    acknowledgeItem token=1
-    """
+      putReport revision=1
+      renewLease {"status":"pass"}
+      putWeights {"weights":[]}
+      confirmSubscription {"revision":1}
+      beginMaintenance {"reason":"a"}
+      setClusterSettings {"dataBudgetBytes":2000000}
+      putRole {"grants":[]}
+      createToken {"name":"a","roles":["reader"]}
+      putUser {"roles":["reader"]}
+      signIn {"token":"a"}
+      putSemaphore {"permits":1}
+      enterDoubleBarrier {"members":2}
+      createChangeRequest {"changes":[{"item":"a","content":"a"}]}
+      replaceChangeRequest {"changes":[{"item":"a","content":"a"}]}
+      previewEffective {"changes":[{"item":"a.yaml","content":"a: 1"}]}
+      putRollout percent=5
+      changeRollout percent=5
+      acknowledgeItem token=1
+      """
           .lines()
           .map(line -> line.split(" ", 2))
           .collect(Collectors.toMap(line -> line[0], line -> line[1]));
@@ -141,19 +141,25 @@ class EndpointPolicyTest {
         template.replace("sessions/{id}", "sessions/{session}")
             + (isBody || sample.isEmpty() ? "" : "?" + sample);
     var request =
-        given().config(Http.AS_IS)
+        given()
+            .config(Http.AS_IS)
             .urlEncodingEnabled(false)
             .redirects()
             .follow(false)
             .header("Muster-Client", "policy-test")
             .header("Muster-Session-Secret", "0".repeat(32));
-    if (method.equals("GET") && target.matches(".*(}/lease|/stream)")) { request.accept("text/event-stream"); }
-if (bearer != null) {
+    if (method.equals("GET") && target.matches(".*(}/lease|/stream)")) {
+      request.accept("text/event-stream");
+    }
+    if (bearer != null) {
       request.header("Authorization", "Bearer " + bearer);
     }
     if (method.startsWith("P")) {
       request
-          .contentType(method.equals("PATCH") ? "application/merge-patch+json" : template.contains("/properties/") ? "text/plain" : "application/json")
+          .contentType(
+              method.equals("PATCH")
+                  ? "application/merge-patch+json"
+                  : template.contains("/properties/") ? "text/plain" : "application/json")
           .body(isBody ? sample : "{}");
     }
     return request.request(
@@ -172,7 +178,8 @@ if (bearer != null) {
 
   private ServiceOperation call(String method, String template, String sample) {
     Response response = send(token, method, template, sample);
-    String description = method + " " + template + " " + (response.statusCode() < 400 ? "" : response.asString());
+    String description =
+        method + " " + template + " " + (response.statusCode() < 400 ? "" : response.asString());
     ServiceOperation operation = HttpCalls.call(last.context).operation();
     assertNotNull(operation, description);
     if (operation.permissions().isEmpty()) {

@@ -170,8 +170,8 @@ public class TreeResource {
   }
 
   private static HttpResult withData(HttpResult head, NodeData node) {
-    return head.withHeader(
-            "Muster-Stat", new String(Json.encode(node.stat()), StandardCharsets.UTF_8))
+    return (node.callerSpecific() ? head.withHeader("Cache-Control", "no-store") : head)
+        .withHeader("Muster-Stat", new String(Json.encode(node.stat()), StandardCharsets.UTF_8))
         .withContent(MediaType.APPLICATION_OCTET_STREAM, node.data());
   }
 
