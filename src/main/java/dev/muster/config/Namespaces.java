@@ -115,17 +115,17 @@ public class Namespaces {
    */
   public record Wish(
       @Nullable String description,
-      Retention.Wish history,
+      Retention.Update history,
       @Nullable Long instancesMax,
       Quota.Wish quota,
-      ChangeRule.Wish rule,
+      ChangeRule.Update rule,
       @Nullable Boolean appNamedLayers) {
     public Wish(
         @Nullable String description,
-        Retention.Wish history,
+        Retention.Update history,
         @Nullable Long instancesMax,
         Quota.Wish quota) {
-      this(description, history, instancesMax, quota, ChangeRule.Wish.NONE, null);
+      this(description, history, instancesMax, quota, ChangeRule.Update.NONE, null);
     }
 
     public Wish {
@@ -141,7 +141,7 @@ public class Namespaces {
 
     /** With nothing but a description. */
     public static Wish describedAs(String description) {
-      return new Wish(description, Retention.Wish.NONE, null, Quota.Wish.NONE);
+      return new Wish(description, Retention.Update.NONE, null, Quota.Wish.NONE);
     }
 
     /** The attributes of a namespace that has these now. */

@@ -72,7 +72,7 @@ public final class RequestLimits {
   /** Of such a list. */
   public static final int PROMETHEUS_BYTES_MAX = 32 << 20;
 
-  public static final int ENCODED_ANSWER_BYTES_MAX = 4 << 20;
+  public static final int ENCODED_RESPONSE_BYTES_MAX = 4 << 20;
   public static final long ENCODED_BYTES_MAX = 32 << 20;
 
   /** Services whose passing instances are kept counted. */

@@ -33,7 +33,9 @@ class QuotaTest {
     Quota.Wish quota = new Quota.Wish(itemsMax, bytesMax);
     assertInstanceOf(
         Outcome.Written.class,
-        namespaces.put("n", new Namespaces.Wish("", Retention.Wish.NONE, null, quota), ANY).join());
+        namespaces
+            .put("n", new Namespaces.Wish("", Retention.Update.NONE, null, quota), ANY)
+            .join());
   }
 
   private CompletableFuture<Outcome> put(String item, int bytes) {

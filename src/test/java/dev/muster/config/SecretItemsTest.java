@@ -108,8 +108,8 @@ class SecretItemsTest {
     ChangeRequests requests = new ChangeRequests(ledger, secrets);
     RolloutPlan plan = RolloutPlan.of(RolloutSteps.parse("5:10m,100"), Selector.all(), 0);
     Content next = new Content("application/yaml", Bytes.utf8("password: " + PASSWORD + "!"));
-    List<ChangeRequests.Wish> wishes =
-        List.of(new ChangeRequests.Wish("db.yaml", next, MetadataChange.NONE, null, plan));
+    List<ChangeRequests.Proposal> wishes =
+        List.of(new ChangeRequests.Proposal("db.yaml", next, MetadataChange.NONE, null, plan));
     long number =
         assertInstanceOf(
                 Outcome.Requested.class,
@@ -177,7 +177,7 @@ class SecretItemsTest {
     rollouts.put("n", "db.yaml", next, plan, 0, Publication.ANONYMOUS, ANY).join();
     Node item = Configs.find(ledger.local(), "n", "db.yaml");
     Recipient asker = new Recipient("c1", "", Map.of());
-    Node shown = Rollouts.shown(ledger.local(), "n", "db.yaml", item, asker);
+    Node shown = Rollouts.select(ledger.local(), "n", "db.yaml", item, asker);
     assertEquals("password: " + PASSWORD, told("db.yaml", Content.of(shown)));
     rollouts.promote("n", "db.yaml", Publication.ANONYMOUS, ANY).join();
     assertEquals("password: " + PASSWORD, told("db.yaml"));

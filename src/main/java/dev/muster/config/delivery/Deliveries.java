@@ -115,14 +115,14 @@ public final class Deliveries {
 
   /** All who were given an item lately, by their names. */
   public static List<Recipient> recipients(State state, String namespace, String item) {
-    return fold(words(state, namespace, item, page -> true, line -> true));
+    return fold(records(state, namespace, item, page -> true, line -> true));
   }
 
   /** What is known of one revision, by the names of the clients. */
   public static List<DeliveryRecord> of(State state, String namespace, String item, long revision) {
     String start = revision + " ";
     return fold(
-            words(
+            records(
                 state,
                 namespace,
                 item,
@@ -133,7 +133,7 @@ public final class Deliveries {
         .toList();
   }
 
-  private static List<DeliveryRecord> words(
+  private static List<DeliveryRecord> records(
       State state, String namespace, String item, Predicate<Node> pages, Predicate<String> lines) {
     Node about = state.tree().find(of(namespace, item));
     Node present = NamespaceNodes.find(state, namespace);

@@ -147,7 +147,7 @@ final class DeliveryPages {
       return List.of();
     }
     List<DeliveryRecord> words = new ArrayList<>();
-    small.forEach(name -> words.addAll(words(pages, name)));
+    small.forEach(name -> words.addAll(records(pages, name)));
     return replaced(
         path,
         pages,
@@ -156,7 +156,7 @@ final class DeliveryPages {
         nowMillis);
   }
 
-  private static List<DeliveryRecord> words(Node pages, String name) {
+  private static List<DeliveryRecord> records(Node pages, String name) {
     Node page = pages.child(name);
     return page == null ? List.of() : Deliveries.read(page, line -> true);
   }
@@ -167,7 +167,7 @@ final class DeliveryPages {
    */
   private static List<Change> shrunk(Path path, Node pages, long nowMillis) {
     Map<String, List<DeliveryRecord>> byPage = new HashMap<>();
-    pages.children().keySet().forEach(name -> byPage.put(name, words(pages, name)));
+    pages.children().keySet().forEach(name -> byPage.put(name, records(pages, name)));
     Map<String, Long> last = new HashMap<>();
     for (Recipient each :
         Deliveries.fold(byPage.values().stream().flatMap(List::stream).toList())) {

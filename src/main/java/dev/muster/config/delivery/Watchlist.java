@@ -149,7 +149,7 @@ public final class Watchlist {
       Node shown =
           item == null || rollouts == null
               ? item
-              : Rollouts.shown(rollouts, name(path), item, asker);
+              : Rollouts.select(rollouts, name(path), item, asker);
       if (revision(shown) != revisions[i]) {
         found.add(new Difference(namespaceName(path), name(path), shown, shown != item));
       }

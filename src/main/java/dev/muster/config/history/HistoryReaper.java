@@ -30,7 +30,7 @@ public final class HistoryReaper implements Duty {
   static final long PAUSE_MILLIS = 60_000;
 
   /** Histories looked at in one tick; the next tick goes on behind them. */
-  static final int LOOKED_AT_MAX = 2_000;
+  static final int SCANNED_MAX = 2_000;
 
   static final int COMMANDS_UNDER_WAY_MAX = 64;
 
@@ -163,7 +163,7 @@ public final class HistoryReaper implements Duty {
     Path path = Releases.of(name);
     long now = clockMillis.getAsLong();
     for (Map.Entry<String, Node> entry : histories.children().tailMap(from, true).entrySet()) {
-      if (looks++ >= LOOKED_AT_MAX || underWay.size() >= COMMANDS_UNDER_WAY_MAX) {
+      if (looks++ >= SCANNED_MAX || underWay.size() >= COMMANDS_UNDER_WAY_MAX) {
         goOnAt(name, entry.getKey());
         return false;
       }

@@ -47,11 +47,11 @@ public record Retention(int releasesMax, int days, int deletedDays) {
    *
    * @param days 0 for ever
    */
-  public record Wish(
+  public record Update(
       @Nullable Integer releasesMax, @Nullable Integer days, @Nullable Integer deletedDays) {
-    public static final Wish NONE = new Wish(null, null, null);
+    public static final Update NONE = new Update(null, null, null);
 
-    public Wish {
+    public Update {
       if (releasesMax != null) {
         Limits.between(
             "history.releasesMax", releasesMax, 1, ConfigLimits.RELEASES_KEPT_MAX, "releases");

@@ -35,12 +35,12 @@ public record Publication(String author, String message) {
    *     the message
    */
   public Publication checked() {
-    demandPlain("author", author);
-    message.lines().forEach(line -> demandPlain("message", line));
+    requirePlain("author", author);
+    message.lines().forEach(line -> requirePlain("message", line));
     return this;
   }
 
-  private static void demandPlain(String field, String text) {
+  private static void requirePlain(String field, String text) {
     PlainText.firstFault(text)
         .ifPresent(
             fault -> {

@@ -75,7 +75,7 @@ public class ChangeRequests {
    * @param plan the rollout to start; null to publish to all clients at once
    * @param property derives the content from the current item
    */
-  public record Wish(
+  public record Proposal(
       String item,
       @Nullable Content content,
       MetadataChange metadata,
@@ -83,7 +83,7 @@ public class ChangeRequests {
       @Nullable RolloutPlan plan,
       @Nullable PropertyEdit property) {
 
-    public Wish(
+    public Proposal(
         String item,
         @Nullable Content content,
         MetadataChange metadata,
@@ -190,7 +190,7 @@ public class ChangeRequests {
    * @param madeBy the authenticated name of the author, who cannot approve it
    */
   public CompletableFuture<Outcome> create(
-      String namespace, List<Wish> wishes, String madeBy, Publication publication) {
+      String namespace, List<Proposal> wishes, String madeBy, Publication publication) {
     return Writes.run(
         ledger,
         Writes.ATTEMPTS_MAX,
@@ -208,7 +208,7 @@ public class ChangeRequests {
   }
 
   private Writes.Decision create(
-      State state, String namespace, List<Wish> wishes, PSortedMap<String, String> made) {
+      State state, String namespace, List<Proposal> wishes, PSortedMap<String, String> made) {
     Path all = ChangeRequest.of(namespace);
     Node known = state.tree().find(all);
     long number = known == null ? 1 : known.stat().childrenCreated() + 1L;
@@ -226,7 +226,7 @@ public class ChangeRequests {
 
   /** Replaces the changes of a request, which resets its approvals. */
   public CompletableFuture<Outcome> revise(
-      String namespace, long number, List<Wish> wishes, Actor actor, Publication publication) {
+      String namespace, long number, List<Proposal> wishes, Actor actor, Publication publication) {
     return change(
         namespace,
         number,
@@ -252,12 +252,12 @@ public class ChangeRequests {
       State state,
       String namespace,
       long number,
-      List<Wish> wishes,
+      List<Proposal> wishes,
       List<Guard> guards,
       List<Change> changes,
       PSortedMap<String, String> made) {
     List<Guard> all = new ArrayList<>(guards);
-    boolean onlyDeletes = wishes.stream().allMatch(Wish::isDeletion);
+    boolean onlyDeletes = wishes.stream().allMatch(Proposal::isDeletion);
     Outcome.Refused refused = // deletions are allowed in a full namespace
         onlyDeletes ? null : Quota.demandRoom(state, namespace, 0, all);
     if (refused == null) {

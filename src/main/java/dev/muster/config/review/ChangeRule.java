@@ -79,10 +79,10 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
   }
 
   /** An update of the rule. Null fields keep their value. */
-  public record Wish(@Nullable Integer approvals, @Nullable List<Freeze> freezes) {
-    public static final Wish NONE = new Wish(null, null);
+  public record Update(@Nullable Integer approvals, @Nullable List<Freeze> freezes) {
+    public static final Update NONE = new Update(null, null);
 
-    public Wish {
+    public Update {
       if (approvals != null) {
         Limits.between(
             "namespace.approvals", approvals, 0, ConfigLimits.APPROVALS_MAX, "approvals");

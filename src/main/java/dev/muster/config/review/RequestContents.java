@@ -11,7 +11,7 @@ import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.Publisher;
 import dev.muster.config.review.ChangeRequest.Item;
 import dev.muster.config.review.ChangeRequests.PropertyEdit;
-import dev.muster.config.review.ChangeRequests.Wish;
+import dev.muster.config.review.ChangeRequests.Proposal;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
@@ -88,11 +88,11 @@ final class RequestContents {
       State state,
       String namespace,
       Path request,
-      List<Wish> wishes,
+      List<Proposal> wishes,
       List<Guard> guards,
       List<Change> changes) {
     long bytes = 0;
-    for (Wish wish : wishes) {
+    for (Proposal wish : wishes) {
       Node present = Configs.find(state, namespace, wish.item());
       if (wish.isDeletion() && present == null && wish.base() == null) {
         return Edits.unknown(namespace, wish.item()).why();
@@ -132,7 +132,7 @@ final class RequestContents {
   }
 
   private Edit.Result edit(
-      State state, String namespace, Wish wish, PropertyEdit property, @Nullable Node present) {
+      State state, String namespace, Proposal wish, PropertyEdit property, @Nullable Node present) {
     Long base = wish.base();
     if (base != null && present != null && base != present.stat().modifiedRevision()) {
       return new Edit.Impossible(
@@ -178,7 +178,7 @@ final class RequestContents {
             "A rollout can only change the content. Change the metadata in a separate request.");
   }
 
-  private static Item item(Wish wish, @Nullable Content content, @Nullable Node present) {
+  private static Item item(Proposal wish, @Nullable Content content, @Nullable Node present) {
     ItemMetadata metadata =
         present == null ? ItemMetadata.NONE : ItemMetadata.of(present.attributes());
     long newest = present == null ? 0 : present.stat().modifiedRevision();

@@ -137,7 +137,7 @@ public final class CanaryFeed implements Feed {
       if (item == null || item.stat().modifiedRevision() > after) {
         continue; // the item's own event comes first
       }
-      Node shown = Rollouts.shown(state, namespace, name, item, asker);
+      Node shown = Rollouts.select(state, namespace, name, item, asker);
       Long revision = shown.stat().modifiedRevision();
       if (shown == item && sent.remove(name) != null) {
         events.add(new Event(after, Event.Type.DATA_CHANGED, Configs.path(namespace, name), item));

@@ -96,13 +96,13 @@ public final class RolloutProgress implements Duty {
       for (String segment : namespace.getValue().children().keySet()) {
         Rollout rollout = Rollouts.find(namespace.getValue(), Segments.name(segment));
         if (rollout != null && rollout.plan().pace() != Pace.HALTED) {
-          look(state, namespace.getKey(), rollout, now);
+          evaluate(state, namespace.getKey(), rollout, now);
         }
       }
     }
   }
 
-  private void look(State state, String namespace, Rollout rollout, long now) {
+  private void evaluate(State state, String namespace, Rollout rollout, long now) {
     Path path = Rollouts.of(namespace, rollout.item());
     if (underWay.contains(path)) {
       return;
@@ -156,7 +156,7 @@ public final class RolloutProgress implements Duty {
         .thenCompose(
             reply ->
                 reply instanceof Reply.Refused refused && refused.why() == Refusal.DATA_BUDGET
-                    ? changeWithoutRoom(
+                    ? changeOverBudget(
                         guards, set(namespace, rollout, plan.at(plan.pace(), "")), act)
                     : CompletableFuture.completedFuture(reply));
   }
@@ -167,7 +167,7 @@ public final class RolloutProgress implements Duty {
   }
 
   /** It has to happen, though there is no room to say why. */
-  private CompletableFuture<Reply> changeWithoutRoom(List<Guard> guards, Change set, Act act) {
+  private CompletableFuture<Reply> changeOverBudget(List<Guard> guards, Change set, Act act) {
     return ledger
         .submit(new Command.Transact(guards, List.of(set)))
         .thenApply(

@@ -158,8 +158,9 @@ public class Rollouts {
   }
 
   /** What an item is for somebody: itself, or the new content. */
-  public static Node shown(State state, String namespace, String name, Node item, Recipient asker) {
-    return shown(state.tree().find(of(namespace)), name, item, asker);
+  public static Node select(
+      State state, String namespace, String name, Node item, Recipient asker) {
+    return select(state.tree().find(of(namespace)), name, item, asker);
   }
 
   /**
@@ -167,7 +168,7 @@ public class Rollouts {
    *
    * @param all the node at {@link #of(String)}; absent if there is none
    */
-  public static Node shown(@Nullable Node all, String name, Node item, Recipient asker) {
+  public static Node select(@Nullable Node all, String name, Node item, Recipient asker) {
     Rollout rollout = find(all, name);
     return rollout != null && rollout.judge(asker).isIn() ? rollout.content() : item;
   }

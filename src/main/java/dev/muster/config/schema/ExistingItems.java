@@ -69,7 +69,7 @@ final class ExistingItems {
     bytes = 0;
     startNanos = System.nanoTime();
     if (scope == Scope.ITEM) {
-      look(target, node);
+      scan(target, node);
     } else {
       below(target, node);
     }
@@ -92,12 +92,12 @@ final class ExistingItems {
         return;
       }
       String childName = name + '/' + child.getKey();
-      look(childName, child.getValue());
+      scan(childName, child.getValue());
       below(childName, child.getValue());
     }
   }
 
-  private void look(String name, Node node) {
+  private void scan(String name, Node node) {
     if (!Configs.isItem(node)) {
       return;
     }

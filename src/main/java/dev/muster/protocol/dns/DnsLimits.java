@@ -31,7 +31,7 @@ public final class DnsLimits {
   public static final int SCAN_MAX = 10_000;
 
   /** Instances whose answers are kept ready, of all services together. */
-  public static final int KEPT_INSTANCES_MAX = 200_000;
+  public static final int CACHED_INSTANCES_MAX = 200_000;
 
   /** So many instances are looked through in about two milliseconds. */
   static final int AT_ONCE_INSTANCES_MAX = 5_000;

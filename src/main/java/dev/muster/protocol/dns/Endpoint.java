@@ -42,12 +42,12 @@ record Endpoint(
 
   /** Returns null for ids like {@code host:app:8080}: resolvers discard such SRV targets. */
   private static @Nullable Name hostName(String id, Name service) {
-    Name name = name(id + "." + AskedName.Kind.ID.label, service);
+    Name name = name(id + "." + QueryName.Kind.ID.label, service);
     return name == null || NOT_IN_HOST_NAMES.matcher(name.toString()).find() ? null : name;
   }
 
   /** The number of the port; absent if it has none of the name and protocol. */
-  @Nullable Integer port(AskedName.@Nullable Port asked) {
+  @Nullable Integer port(QueryName.@Nullable Port asked) {
     if (asked == null) {
       return instance.port();
     }
@@ -60,7 +60,7 @@ record Endpoint(
   }
 
   /** What the name demands. */
-  boolean fits(AskedName.Demand demand) {
+  boolean fits(QueryName.Constraint demand) {
     return switch (demand.kind()) {
       case ID -> id.equalsIgnoreCase(demand.value());
       case ZONE -> instance.zone() != null && demand.value().equalsIgnoreCase(instance.zone());

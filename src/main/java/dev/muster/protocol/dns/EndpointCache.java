@@ -23,7 +23,7 @@ final class EndpointCache {
   private final Cache<Name, Entry> entries =
       Caffeine.newBuilder()
           .executor(Runnable::run)
-          .maximumWeight(DnsLimits.KEPT_INSTANCES_MAX)
+          .maximumWeight(DnsLimits.CACHED_INSTANCES_MAX)
           .weigher((Name name, Entry entry) -> Math.max(1, entry.endpoints.size()))
           .build();
 

@@ -172,11 +172,11 @@ final class Zone {
    * @param service absent for a name that has nothing but names below it
    * @param name of the service, as it is spelled
    */
-  private record Resolved(AskedName asked, @Nullable ServiceView service, Name name) {}
+  private record Resolved(QueryName asked, @Nullable ServiceView service, Name name) {}
 
   /** Returns null if the name does not exist. */
   private @Nullable Resolved resolve(Snapshot snapshot, Name name) {
-    AskedName asked = AskedName.of(name, settings.domain());
+    QueryName asked = QueryName.of(name, settings.domain());
     String namespace = NameMatch.find(snapshot.namespaces(), asked.namespace()).name();
     if (namespace == null) {
       return null;
@@ -224,9 +224,9 @@ final class Zone {
   }
 
   /** Every tag, zone and port exists in DNS, but an instance id must be registered. */
-  private static boolean exists(AskedName asked, ServiceView service) {
-    for (AskedName.Demand demand : asked.demands()) {
-      if (demand.kind() == AskedName.Kind.ID) {
+  private static boolean exists(QueryName asked, ServiceView service) {
+    for (QueryName.Constraint demand : asked.demands()) {
+      if (demand.kind() == QueryName.Kind.ID) {
         NameMatch found = NameMatch.find(service.ids(), demand.value());
         return found.name() != null || found.emptyNonTerminal();
       }
@@ -235,14 +235,14 @@ final class Zone {
   }
 
   /** Whether it is the name of an instance itself. */
-  private static boolean isOne(AskedName asked) {
+  private static boolean isOne(QueryName asked) {
     return asked.port() == null
         && asked.demands().size() == 1
-        && asked.demands().get(0).kind() == AskedName.Kind.ID;
+        && asked.demands().get(0).kind() == QueryName.Kind.ID;
   }
 
   /** Each address once, however many instances are there, and as heavy as they are together. */
-  private Found addresses(AskedName asked, List<Endpoint> matching, Name name, int type) {
+  private Found addresses(QueryName asked, List<Endpoint> matching, Name name, int type) {
     Map<InetAddress, Integer> weights = new LinkedHashMap<>();
     for (Endpoint endpoint : matching) {
       InetAddress address = endpoint.address();
@@ -259,7 +259,7 @@ final class Zone {
 
   private record Target(Name name, int port) {}
 
-  private Found targets(AskedName asked, List<Endpoint> matching, Name name) {
+  private Found targets(QueryName asked, List<Endpoint> matching, Name name) {
     Map<Target, Integer> weights = new LinkedHashMap<>();
     Map<Name, InetAddress> addresses = new LinkedHashMap<>();
     for (Endpoint endpoint : matching) {

@@ -39,14 +39,14 @@ public final class Bodies {
 
   static Uni<byte[]> bytes(RoutingContext context, int bytesMax, long timeoutMillis) {
     HttpServerRequest request = context.request();
-    refuseCoded(request);
-    refuseTooLarge(request, bytesMax);
+    checkUncompressed(request);
+    checkDeclaredLength(request, bytesMax);
     return Uni.createFrom().emitter(emitter -> read(context, bytesMax, timeoutMillis, emitter));
   }
 
   /** Reads a JSON body strictly, as {@link Json} describes. A worker decodes a large one. */
   public static <T> Uni<T> json(RoutingContext context, Class<T> type, int bytesMax) {
-    demandJson(context);
+    requireJson(context);
     return bytes(context, bytesMax)
         .flatMap(
             json ->
@@ -62,7 +62,7 @@ public final class Bodies {
     if (undeclared || "0".equals(length)) {
       return Uni.createFrom().nullItem();
     }
-    demandJson(context);
+    requireJson(context);
     return bytes(context, RequestLimits.JSON_BODY_BYTES_MAX)
         .map(json -> json.length == 0 ? null : Json.decode(json, type));
   }
@@ -71,7 +71,7 @@ public final class Bodies {
     return request.headers().contains(HttpHeaderNames.TRANSFER_ENCODING);
   }
 
-  private static void demandJson(RoutingContext context) {
+  private static void requireJson(RoutingContext context) {
     String contentType = context.request().getHeader(HttpHeaderNames.CONTENT_TYPE);
     if (contentType != null && !isJson(contentType)) {
       throw new ServiceException(
@@ -90,7 +90,7 @@ public final class Bodies {
    * before us could see its end elsewhere, and what we take for the next request would be its
    * client's to write.
    */
-  static void refuseAmbiguousLength(HttpServerRequest request) {
+  static void checkUnambiguousLength(HttpServerRequest request) {
     List<String> codings = request.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING);
     if (codings.isEmpty()) {
       return;
@@ -106,7 +106,7 @@ public final class Bodies {
   }
 
   /** Refuses a compressed body: kept as it came, it would not be what its Content-Type says. */
-  private static void refuseCoded(HttpServerRequest request) {
+  private static void checkUncompressed(HttpServerRequest request) {
     String coding = request.getHeader(HttpHeaderNames.CONTENT_ENCODING);
     if (coding != null && !coding.trim().equalsIgnoreCase("identity")) {
       throw new ServiceException(
@@ -116,7 +116,7 @@ public final class Bodies {
     }
   }
 
-  static void refuseTooLarge(HttpServerRequest request, int bytesMax) {
+  static void checkDeclaredLength(HttpServerRequest request, int bytesMax) {
     String length = request.getHeader(HttpHeaderNames.CONTENT_LENGTH);
     if (length != null) {
       long bytes;

@@ -23,7 +23,7 @@ final class GzipCache {
   }
 
   static void keep(byte[] plain, byte[] compressed) {
-    if (compressed.length <= RequestLimits.ENCODED_ANSWER_BYTES_MAX) {
+    if (compressed.length <= RequestLimits.ENCODED_RESPONSE_BYTES_MAX) {
       COMPRESSED.put(plain, compressed);
     }
   }

@@ -57,7 +57,7 @@ public final class Headers {
 
   /** The seconds of {@code Prefer: wait=N}, capped; 0 if it was not sent. */
   public static int waitSeconds(RoutingContext context) {
-    return (int) Math.min(wishedSeconds(context), RequestLimits.WAIT_SECONDS_MAX);
+    return (int) Math.min(requestedSeconds(context), RequestLimits.WAIT_SECONDS_MAX);
   }
 
   /**
@@ -66,7 +66,7 @@ public final class Headers {
    * @throws ServiceException {@link ErrorCode#WAIT_TOO_LONG}
    */
   public static int strictWaitSeconds(RoutingContext context) {
-    long seconds = wishedSeconds(context);
+    long seconds = requestedSeconds(context);
     if (seconds > RequestLimits.WAIT_SECONDS_MAX) {
       throw new ServiceException(
               ErrorCode.WAIT_TOO_LONG,
@@ -81,7 +81,7 @@ public final class Headers {
     return (int) seconds;
   }
 
-  private static long wishedSeconds(RoutingContext context) {
+  private static long requestedSeconds(RoutingContext context) {
     String prefer = context.request().headers().get("Prefer");
     if (prefer == null) {
       return 0;

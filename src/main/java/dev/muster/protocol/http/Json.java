@@ -84,7 +84,7 @@ public final class Json {
           ErrorCode.INVALID_JSON, "The request body is empty. Send a JSON object.");
     }
     try {
-      demandUtf8(json);
+      requireUtf8(json);
       T value = MAPPER.readValue(json, type);
       if (value == null) {
         throw new ServiceException(
@@ -115,7 +115,7 @@ public final class Json {
   }
 
   /** The parser would find out about UTF-16 and UTF-32 by the zeros in them, and take them. */
-  private static void demandUtf8(byte[] json) {
+  private static void requireUtf8(byte[] json) {
     boolean marked = json.length > 2 && json[0] == (byte) 0xEF && json[1] == (byte) 0xBB;
     for (byte b : json) {
       marked |= b == 0 || b == (byte) 0xFE || b == (byte) 0xFF;

@@ -67,14 +67,14 @@ public final class MediaTypes {
    * @param header in which the refusal lists the types, as {@code Accept-Patch}
    * @throws ServiceException {@link ErrorCode#UNSUPPORTED_MEDIA_TYPE}
    */
-  public static void demand(@Nullable String sent, String header, String... types) {
+  public static void require(@Nullable String sent, String header, String... types) {
     if (sent == null || !isOneOf(sent, types)) {
       throw unsupported(sent, types).header(header, String.join(", ", types));
     }
   }
 
-  /** As {@link #demand}; but a body without a type, or with that of a form, is taken for one. */
-  public static void demandUnlessDefault(@Nullable String sent, String... types) {
+  /** As {@link #require}; but a body without a type, or with that of a form, is taken for one. */
+  public static void requireUnlessDefault(@Nullable String sent, String... types) {
     if (!ofContent(sent).equals(DEFAULT) && !isOneOf(ofContent(sent), types)) {
       throw unsupported(sent, types);
     }

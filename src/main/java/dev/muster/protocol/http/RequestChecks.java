@@ -17,7 +17,7 @@ final class RequestChecks {
     if (code != null) {
       throw unreadable(code);
     }
-    Bodies.refuseAmbiguousLength(request);
+    Bodies.checkUnambiguousLength(request);
   }
 
   /** Fails if the target is not a path, such as {@code *} or the host and port of a CONNECT. */

@@ -90,7 +90,7 @@ public class RequestGate {
     RequestChecks.checkTarget(request);
     Headers.checkAccept(request);
     HttpProtocol protocol = protocolOf(context);
-    Bodies.refuseTooLarge(
+    Bodies.checkDeclaredLength(
         request, protocol == null ? RequestLimits.BODY_BYTES_MAX : protocol.bodyBytesMax(request));
     String path = normalizedPath(context);
     if (protocol != null && path.startsWith(protocol.basePath())) {

@@ -46,7 +46,7 @@ public class ResponseCache {
     byte[] json = find(key, source);
     if (json == null) {
       json = encode.get();
-      if (json.length <= RequestLimits.ENCODED_ANSWER_BYTES_MAX) {
+      if (json.length <= RequestLimits.ENCODED_RESPONSE_BYTES_MAX) {
         entries.put(key, new Entry(new WeakReference<>(source), Bytes.wrap(json)));
       }
     }

@@ -154,7 +154,7 @@ final class Connection implements ZnodeClient {
   }
 
   /** Whether to answer more. Events do not count: some of them wait for an answer. */
-  private boolean hasRoom() {
+  private boolean hasCapacity() {
     return out.readyBytes() < ZooKeeperLimits.UNSENT_BYTES_MAX;
   }
 
@@ -172,7 +172,7 @@ final class Connection implements ZnodeClient {
       return false;
     }
     out.raw(answer.getBytes(StandardCharsets.UTF_8));
-    closeBehindAnswers();
+    closeAfterResponses();
     return true;
   }
 
@@ -196,7 +196,7 @@ final class Connection implements ZnodeClient {
     }
     out.raw(handshake.response(opened, isReadOnly));
     if (opened.equals(ZnodeSession.EXPIRED)) {
-      closeBehindAnswers();
+      closeAfterResponses();
       return;
     }
     isWaiting = false;
@@ -253,7 +253,7 @@ final class Connection implements ZnodeClient {
               return;
             }
             try {
-              pipeline.proceed(this::hasRoom);
+              pipeline.proceed(this::hasCapacity);
               readOn();
             } catch (RuntimeException unexpected) {
               failed(unexpected);
@@ -324,7 +324,7 @@ final class Connection implements ZnodeClient {
   }
 
   /** As soon as the client was sent what is ready. */
-  void closeBehindAnswers() {
+  void closeAfterResponses() {
     Buffer last = out.take(true);
     isClosed = true;
     if (last == null) {

@@ -137,7 +137,7 @@ final class Requests {
     pipeline.read(
         () -> {
           answerAside(xid, KeeperCode.UNIMPLEMENTED);
-          connection.closeBehindAnswers();
+          connection.closeAfterResponses();
         });
   }
 
@@ -202,7 +202,7 @@ final class Requests {
       answerAside(xid, KeeperCode.OK);
     } catch (ZnodeException unknown) {
       answerAside(xid, unknown.code());
-      connection.closeBehindAnswers();
+      connection.closeAfterResponses();
     }
   }
 
@@ -381,6 +381,6 @@ final class Requests {
 
   private void sayGoodbye(int xid) {
     answer(xid, KeeperCode.OK, null);
-    connection.closeBehindAnswers();
+    connection.closeAfterResponses();
   }
 }

@@ -94,7 +94,7 @@ public class ConfigService {
               return Observation.absent(key::notFound);
             }
             Node selected =
-                Rollouts.shown(
+                Rollouts.select(
                     state, key.namespace(), key.name(), published, call.caller().recipient());
             Content stored = Content.of(selected);
             if (stored.isSealed()) {

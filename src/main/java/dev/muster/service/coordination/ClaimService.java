@@ -151,7 +151,7 @@ public class ClaimService {
 
   /** One call to {@link #acquire}. It waits until the session's queue entry is deleted. */
   private final class Acquisition extends Wait<State> {
-    
+
     private final List<SyncKey> keys;
     private final Participant who;
     private final ClaimOptions options;
@@ -163,7 +163,7 @@ public class ClaimService {
 
     Acquisition(Call call, List<SyncKey> keys, Participant who, ClaimOptions options) {
       super(queries, call);
-      
+
       this.keys = keys;
       this.who = who;
       this.options = options;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 @Startup
 public class AccessChanges {
   /** Changes that come close together are looked at once, for each stream is. */
-  private static final long LOOK_MILLIS = 1_000;
+  private static final long CHECK_MILLIS = 1_000;
 
   private final Ledger ledger;
   private final WaitingCalls watchers;
@@ -27,10 +27,10 @@ public class AccessChanges {
     this.ledger = ledger;
     this.watchers = watchers;
     this.vertx = vertx;
-    this.timer = vertx.setPeriodic(LOOK_MILLIS, fired -> look());
+    this.timer = vertx.setPeriodic(CHECK_MILLIS, fired -> check());
   }
 
-  private void look() {
+  private void check() {
     Node access = ledger.local().tree().find(AccessNodes.PATH);
     Node before = seen;
     seen = access;

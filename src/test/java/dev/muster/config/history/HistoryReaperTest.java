@@ -62,7 +62,7 @@ class HistoryReaperTest {
         .put(
             "n",
             new Namespaces.Wish(
-                "", new Retention.Wish(releasesMax, days, deletedDays), null, Quota.Wish.NONE),
+                "", new Retention.Update(releasesMax, days, deletedDays), null, Quota.Wish.NONE),
             new Precondition.None())
         .join();
   }
@@ -200,7 +200,7 @@ class HistoryReaperTest {
 
   @Test
   void aPassGoesThroughAllHistoriesInTicksAndThenPauses() {
-    int count = HistoryReaper.LOOKED_AT_MAX + HistoryReaper.COMMANDS_UNDER_WAY_MAX;
+    int count = HistoryReaper.SCANNED_MAX + HistoryReaper.COMMANDS_UNDER_WAY_MAX;
     for (int i = 0; i < count; i++) {
       put("x" + i, "1");
       if (i % 100 == 0) {

@@ -49,7 +49,7 @@ class RecentChangesTest {
 
   private void createNamespaces() {
     for (String namespace : NAMESPACES) {
-      Retention.Wish few = new Retention.Wish(3, null, null);
+      Retention.Update few = new Retention.Update(3, null, null);
       new Namespaces(ledger)
           .put(namespace, new Namespaces.Wish("", few, null, Quota.Wish.NONE), ANY)
           .join();

@@ -22,7 +22,7 @@ import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequests.Actor;
-import dev.muster.config.review.ChangeRequests.Wish;
+import dev.muster.config.review.ChangeRequests.Proposal;
 import dev.muster.config.review.ChangeRule.Freeze;
 import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.RolloutPlan;
@@ -81,12 +81,12 @@ class ChangeRequestsTest {
   }
 
   private void demand(int approvals, Freeze... freezes) {
-    ChangeRule.Wish rule = new ChangeRule.Wish(approvals, List.of(freezes));
+    ChangeRule.Update rule = new ChangeRule.Update(approvals, List.of(freezes));
     Outcome done =
         namespaces
             .put(
                 "n",
-                new Namespaces.Wish("", Retention.Wish.NONE, null, Quota.Wish.NONE, rule, null),
+                new Namespaces.Wish("", Retention.Update.NONE, null, Quota.Wish.NONE, rule, null),
                 NONE)
             .join();
     assertInstanceOf(Outcome.Written.class, done);
@@ -105,15 +105,15 @@ class ChangeRequestsTest {
     return new Content("text/plain", Bytes.utf8(text));
   }
 
-  private static Wish to(String item, @Nullable String text) {
-    return new Wish(item, text == null ? null : content(text), MetadataChange.NONE, null, null);
+  private static Proposal to(String item, @Nullable String text) {
+    return new Proposal(item, text == null ? null : content(text), MetadataChange.NONE, null, null);
   }
 
   private static CompletableFuture<Outcome> put(Configs by, String item, String text) {
     return by.put("n", item, content(text), MetadataChange.NONE, ANN, NONE);
   }
 
-  private long make(Wish... wishes) {
+  private long make(Proposal... wishes) {
     Outcome made = requests.create("n", List.of(wishes), "ann", ANN).join();
     return assertInstanceOf(Outcome.Requested.class, made, made::toString).number();
   }
@@ -256,7 +256,7 @@ class ChangeRequestsTest {
   @Test
   void aQuotaHoldsForAllOfARequestTogether() {
     Quota.Wish quota = new Quota.Wish(3L, null);
-    namespaces.put("n", new Namespaces.Wish("", Retention.Wish.NONE, null, quota), NONE).join();
+    namespaces.put("n", new Namespaces.Wish("", Retention.Update.NONE, null, quota), NONE).join();
     put(configs, "x", "1").join();
     assertRefused(
         Outcome.Reason.NAMESPACE_FULL, publish(make(to("a", "1"), to("b", "1"), to("c", "1"))));
@@ -432,8 +432,9 @@ class ChangeRequestsTest {
   void aSecretIsSealedAsSoonAsItIsRequestedAndStaysOne() {
     Secrets secrets = new Secrets(Keys.of("a"));
     ChangeRequests some = new ChangeRequests(ledger, secrets);
-    Wish wish =
-        new Wish("x", content("hunter2"), new MetadataChange(null, null, null, true), null, null);
+    Proposal wish =
+        new Proposal(
+            "x", content("hunter2"), new MetadataChange(null, null, null, true), null, null);
     assertInstanceOf(Outcome.Requested.class, some.create("n", List.of(wish), "ann", ANN).join());
     Content requested = find(1).items().get(0).content();
     assertNotNull(requested);
@@ -456,10 +457,10 @@ class ChangeRequestsTest {
   void theFirstSecretsOfANamespaceShareOneNewDataKey() {
     Secrets secrets = new Secrets(Keys.of("a"));
     MetadataChange secret = new MetadataChange(null, null, null, true);
-    List<Wish> both =
+    List<Proposal> both =
         List.of(
-            new Wish("x", content("x"), secret, null, null),
-            new Wish("y", content("y"), secret, null, null));
+            new Proposal("x", content("x"), secret, null, null),
+            new Proposal("y", content("y"), secret, null, null));
     new ChangeRequests(ledger, secrets).create("n", both, "ann", ANN).join();
     assertEquals(
         List.of("x", "y"),
@@ -480,7 +481,7 @@ class ChangeRequestsTest {
         make(
             to("x", "clear"),
             to("deleted", "clear"),
-            new Wish("canary", content("clear"), MetadataChange.NONE, null, plan));
+            new Proposal("canary", content("clear"), MetadataChange.NONE, null, plan));
     MetadataChange secret = new MetadataChange(null, null, null, true);
     for (String item : List.of("x", "deleted", "canary")) {
       new Configs(ledger, secrets).put("n", item, content("hunter2"), secret, ANN, NONE).join();

@@ -18,7 +18,7 @@ import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequests.Actor;
-import dev.muster.config.review.ChangeRequests.Wish;
+import dev.muster.config.review.ChangeRequests.Proposal;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.Pace;
@@ -75,11 +75,11 @@ class RequestedRolloutsTest {
   }
 
   private void demand(int approvals) {
-    ChangeRule.Wish rule = new ChangeRule.Wish(approvals, List.of());
+    ChangeRule.Update rule = new ChangeRule.Update(approvals, List.of());
     new Namespaces(ledger)
         .put(
             "n",
-            new Namespaces.Wish("", Retention.Wish.NONE, null, Quota.Wish.NONE, rule, null),
+            new Namespaces.Wish("", Retention.Update.NONE, null, Quota.Wish.NONE, rule, null),
             NONE)
         .join();
   }
@@ -87,7 +87,7 @@ class RequestedRolloutsTest {
   private Outcome make(String item, MetadataChange metadata) {
     RolloutPlan plan = RolloutPlan.of(RolloutSteps.parse("5:10m,25:1h,100"), Selector.all(), 0);
     Content content = new Content("text/plain", Bytes.utf8("2"));
-    Wish wish = new Wish(item, content, metadata, null, plan);
+    Proposal wish = new Proposal(item, content, metadata, null, plan);
     return requests.create("n", List.of(wish), "ann", ANN).join();
   }
 

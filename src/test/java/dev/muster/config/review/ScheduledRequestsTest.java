@@ -100,7 +100,7 @@ class ScheduledRequestsTest {
 
   private long schedule(String item, long atMillis) {
     var wish =
-        new ChangeRequests.Wish(
+        new ChangeRequests.Proposal(
             item, new Content("text/plain", Bytes.utf8("1")), MetadataChange.NONE, null, null);
     Outcome made = requests.create("n", List.of(wish), "ann", ANN).join();
     long number = assertInstanceOf(Outcome.Requested.class, made, made::toString).number();

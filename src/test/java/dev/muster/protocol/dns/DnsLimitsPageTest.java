@@ -21,7 +21,7 @@ class DnsLimitsPageTest {
         row("TCP connections per address", "%,d", DnsLimits.CONNECTIONS_PER_ADDRESS_MAX),
         row("TCP idle timeout", "%,d s", DnsLimits.IDLE_SECONDS),
         row("concurrent slow queries", "%,d", DnsLimits.UNDER_WAY_MAX),
-        row("cached instances across all services", "%,d", DnsLimits.KEPT_INSTANCES_MAX),
+        row("cached instances across all services", "%,d", DnsLimits.CACHED_INSTANCES_MAX),
         row("names scanned for a case-insensitive match", "%,d", DnsLimits.SCAN_MAX));
   }
 

@@ -23,13 +23,13 @@ class ResponseCacheTest {
 
   @Test
   void skipsOversizedResponses() {
-    cache.bytes("a", source, () -> new byte[RequestLimits.ENCODED_ANSWER_BYTES_MAX + 1]);
+    cache.bytes("a", source, () -> new byte[RequestLimits.ENCODED_RESPONSE_BYTES_MAX + 1]);
     assertFalse(cache.knows("a", source));
   }
 
   @Test
   void staysWithinItsByteLimit() {
-    byte[] response = new byte[RequestLimits.ENCODED_ANSWER_BYTES_MAX - 1_024];
+    byte[] response = new byte[RequestLimits.ENCODED_RESPONSE_BYTES_MAX - 1_024];
     IntStream.range(0, 50).forEach(i -> cache.bytes("key" + i, source, () -> response));
     assertEquals(
         RequestLimits.ENCODED_BYTES_MAX / response.length,

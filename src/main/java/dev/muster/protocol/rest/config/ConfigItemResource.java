@@ -227,7 +227,7 @@ public class ConfigItemResource {
     Call call = by.call();
     ItemKey key = path.key();
     Precondition precondition = precondition();
-    MediaTypes.demand(ConfigHttp.contentType(), "Accept-Patch", MERGE_PATCH);
+    MediaTypes.require(ConfigHttp.contentType(), "Accept-Patch", MERGE_PATCH);
     return Bodies.bytes(context(), Limits.NODE_DATA_BYTES_MAX)
         .flatMap(body -> publisher.patch(call, key, body, document.selected(), precondition));
   }

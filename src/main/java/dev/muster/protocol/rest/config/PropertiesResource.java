@@ -109,7 +109,7 @@ public class PropertiesResource {
     String name = property.name();
     Precondition precondition = precondition();
     String type = MediaTypes.ofContent(ConfigHttp.contentType());
-    MediaTypes.demandUnlessDefault(MediaTypes.withoutParameters(type), "text/plain");
+    MediaTypes.requireUnlessDefault(MediaTypes.withoutParameters(type), "text/plain");
     return Bodies.bytes(context(), ConfigLimits.PROPERTY_VALUE_BYTES_MAX)
         .flatMap(
             body ->

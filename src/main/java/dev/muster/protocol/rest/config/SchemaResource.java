@@ -112,7 +112,7 @@ public class SchemaResource {
     ItemKey key = path.key();
     Precondition precondition = precondition();
     var covers = "prefix".equals(scope) ? Schemas.Scope.PREFIX : Schemas.Scope.ITEM;
-    MediaTypes.demandUnlessDefault(
+    MediaTypes.requireUnlessDefault(
         Headers.single(context(), "Content-Type"), SCHEMA_JSON, HttpResult.JSON);
     return Bodies.bytes(context(), ConfigLimits.SCHEMA_BYTES_MAX)
         .map(json -> new SchemaDocument(covers, Bytes.wrap(json)))

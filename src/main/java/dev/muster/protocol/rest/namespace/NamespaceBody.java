@@ -45,11 +45,11 @@ public record NamespaceBody(
     return new Namespaces.Wish(
         description,
         history == null
-            ? Retention.Wish.NONE
-            : new Retention.Wish(history.releasesMax, days(history.days), history.deletedDays),
+            ? Retention.Update.NONE
+            : new Retention.Update(history.releasesMax, days(history.days), history.deletedDays),
         instancesMax,
         new Quota.Wish(itemsMax, bytesMax),
-        new ChangeRule.Wish(
+        new ChangeRule.Update(
             approvals,
             freezes == null ? null : freezes.stream().map(NamespaceBody::freeze).toList()),
         appNamedLayers);

@@ -10,7 +10,7 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRequests;
 import dev.muster.config.review.ChangeRequests.Actor;
-import dev.muster.config.review.ChangeRequests.Wish;
+import dev.muster.config.review.ChangeRequests.Proposal;
 import dev.muster.config.review.ChangeReviews;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
@@ -72,7 +72,8 @@ public class ChangeRequestService {
     }
   }
 
-  public Uni<Versioned<RequestWritten>> create(Call call, String namespace, List<Wish> changes) {
+  public Uni<Versioned<RequestWritten>> create(
+      Call call, String namespace, List<Proposal> changes) {
     Action action = Action.CHANGE_REQUEST_CREATE;
     return call.perform(action, Addresses.configs(NamespaceChecks.requireName(namespace)))
         .submit(
@@ -87,7 +88,7 @@ public class ChangeRequestService {
   }
 
   /** Replaces the changes and resets the approvals. */
-  public Uni<Versioned<RequestWritten>> replace(Call call, RequestRef ref, List<Wish> changes) {
+  public Uni<Versioned<RequestWritten>> replace(Call call, RequestRef ref, List<Proposal> changes) {
     return write(
         call,
         Action.CHANGE_REQUEST_PUT,
@@ -223,12 +224,12 @@ public class ChangeRequestService {
         });
   }
 
-  private static List<Wish> authorize(Call call, String namespace, List<Wish> changes) {
+  private static List<Proposal> authorize(Call call, String namespace, List<Proposal> changes) {
     return changes.stream().map(change -> authorize(call, namespace, change)).toList();
   }
 
   /** Checks the permissions for a change, and decides whether its edit may decrypt the item. */
-  private static Wish authorize(Call call, String namespace, Wish change) {
+  private static Proposal authorize(Call call, String namespace, Proposal change) {
     Address on = TreeAddresses.of(Configs.path(namespace, change.item()).segments());
     call.require(Verb.PUBLISH, on);
     var edit = change.property();
@@ -239,7 +240,7 @@ public class ChangeRequestService {
     edit =
         new ChangeRequests.PropertyEdit(
             edit.key(), edit.value(), edit.line(), call.may(Verb.REVEAL, on));
-    return new Wish(
+    return new Proposal(
         change.item(), change.content(), change.metadata(), change.base(), change.plan(), edit);
   }
 }

@@ -91,7 +91,7 @@ public record ChangeRequestBody(
    *
    * @throws ServiceException if the body is malformed
    */
-  public List<ChangeRequests.Wish> toChanges() {
+  public List<ChangeRequests.Proposal> toChanges() {
     if (changes.isEmpty()) {
       throw new ServiceException(
               ErrorCode.MISSING_FIELD, "Field 'changes' must list at least one item.")
@@ -102,7 +102,7 @@ public record ChangeRequestBody(
         changes,
         ProposedChange::item,
         (change, item, field) ->
-            new ChangeRequests.Wish(
+            new ChangeRequests.Proposal(
                 item,
                 content(item, change, field),
                 metadata(change),

@@ -26,13 +26,13 @@ import org.xbill.DNS.Name;
  * @param port of the instances, if one is asked for by name
  * @param bare whether there are demands without a value: such a name has nothing but names below it
  */
-record AskedName(
-    String namespace, String service, List<Demand> demands, @Nullable Port port, boolean bare) {
+record QueryName(
+    String namespace, String service, List<Constraint> demands, @Nullable Port port, boolean bare) {
   private static final String TCP = "_tcp";
   private static final String UDP = "_udp";
 
   /** What an instance must have. */
-  record Demand(Kind kind, String value) {}
+  record Constraint(Kind kind, String value) {}
 
   /** A port by its name; of those with the protocol udp, or of all others. */
   record Port(String name, boolean udp) {}
@@ -60,7 +60,7 @@ record AskedName(
    *
    * @param name below the domain, and not the domain itself
    */
-  static AskedName of(Name name, Name domain) {
+  static QueryName of(Name name, Name domain) {
     List<String> labels = new ArrayList<>();
     for (int i = 0; i < name.labels() - domain.labels(); i++) {
       byte[] label = name.getLabel(i); // its first byte is its length
@@ -72,7 +72,7 @@ record AskedName(
     return ofService(namespace, labels.subList(0, last));
   }
 
-  private static AskedName ofService(String namespace, List<String> labels) {
+  private static QueryName ofService(String namespace, List<String> labels) {
     List<String> left = labels;
     Port port = null;
     boolean bare = false;
@@ -83,7 +83,7 @@ record AskedName(
       port = new Port(left.get(0).substring(1), left.get(1).equals(UDP));
       left = left.subList(2, left.size());
     }
-    List<Demand> demands = new ArrayList<>();
+    List<Constraint> demands = new ArrayList<>();
     String service = "";
     Kind kind = null;
     while (true) {
@@ -92,15 +92,15 @@ record AskedName(
       if (kind == null) {
         service = value;
       } else {
-        demands.add(new Demand(kind, value));
+        demands.add(new Constraint(kind, value));
       }
       if (keyword < 0) {
-        return new AskedName(namespace, service, List.copyOf(demands), port, bare);
+        return new QueryName(namespace, service, List.copyOf(demands), port, bare);
       }
       kind = Kind.of(left.get(keyword));
       left = left.subList(0, keyword);
       if (left.isEmpty()) {
-        return new AskedName(namespace, service, List.copyOf(demands), port, true);
+        return new QueryName(namespace, service, List.copyOf(demands), port, true);
       }
     }
   }
