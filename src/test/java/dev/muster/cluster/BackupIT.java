@@ -33,10 +33,12 @@ import org.apache.curator.framework.recipes.cache.CuratorCache;
 import org.apache.curator.retry.RetryForever;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backs up and restores a real node. */
+@Tag("extended")
 class BackupIT {
   private static final String API = "/api/v1";
   private static final Duration WITHIN = Duration.ofSeconds(30);

@@ -6,10 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts members from copies of their data directories. */
+@Tag("extended")
 class CopiedDirectoryIT {
   private static final String NAMESPACE = "/api/v1/namespaces/acknowledged";
 

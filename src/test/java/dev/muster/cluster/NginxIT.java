@@ -30,6 +30,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two nodes behind the documented nginx configuration, and a third without authentication. */
 @Timeout(120)
+@Tag("extended")
 class NginxIT {
   private static final String CLIENT = "127.0.0.1";
   private static final String FORGED = "192.0.2.1";
