@@ -5,11 +5,11 @@ import dev.muster.coordination.CoordinationException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** This door's table: what coordination refuses, in the words of HTTP. */
+/** Maps coordination exceptions to error codes. */
 final class CoordinationErrors {
   private CoordinationErrors() {}
 
-  /** The problem; absent for failures that are not coordination's. */
+  /** Returns null for any other exception. */
   static @Nullable ServiceException of(Throwable error) {
     if (error instanceof InvalidActException act) {
       return new ServiceException(ErrorCode.INVALID_PARAMETER, String.valueOf(act.getMessage()))

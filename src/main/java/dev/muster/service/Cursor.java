@@ -75,7 +75,7 @@ public final class Cursor {
     return after;
   }
 
-  /** The cursor of the page after this one, which ended with this name. */
+  /** Returns the token for the page that starts after this name. */
   public String next(String name) {
     byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
     return Base64.getUrlEncoder()
@@ -88,16 +88,15 @@ public final class Cursor {
   }
 
   /**
-   * The cursor of the page after this one.
+   * Returns the token for the next page, or null on the last page.
    *
-   * @param found one more than the page has room for, if there are so many
-   * @return null if there are not
+   * @param found the page's entries, plus one more if another page follows
    */
   public <T> @Nullable String next(List<T> found, int limit, Function<T, String> name) {
     return found.size() > limit ? next(name.apply(found.get(limit - 1))) : null;
   }
 
-  /** The listing and the place in it: all of the request that says which entries follow. */
+  /** Returns a key that identifies the listing and the position in it. */
   @Override
   public String toString() {
     return after.length() + ":" + after + listing;

@@ -94,7 +94,7 @@ public enum ErrorCode {
   TOO_MANY_SIGN_INS(429, "Too many sign-in attempts"),
   TOO_MANY_TOKENS(429, "Too many tokens, users or roles"),
 
-  // What is not there
+  // Not found
   NOT_FOUND(404, "No such resource"),
   UNKNOWN_NAMESPACE(404, "Unknown namespace"),
   UNKNOWN_ITEM(404, "Unknown item"),
@@ -174,7 +174,7 @@ public enum ErrorCode {
     return title;
   }
 
-  /** As it stands in the answer: {@code unknown-namespace}. */
+  /** Returns the code as it appears in responses, such as {@code unknown-namespace}. */
   public String text() {
     return text;
   }

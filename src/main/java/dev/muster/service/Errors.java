@@ -43,7 +43,7 @@ public final class Errors {
       case PATH_TOO_LONG -> ErrorCode.LIMIT_EXCEEDED;
       case NOT_PERMITTED -> ErrorCode.NOT_ALLOWED;
       case NUMBER_OVERFLOW -> ErrorCode.COUNTER_OVERFLOW;
-      case NOT_A_NUMBER -> ErrorCode.INTERNAL_ERROR; // only Muster itself writes where it adds
+      case NOT_A_NUMBER -> ErrorCode.INTERNAL_ERROR; // Only Muster writes the nodes it increments.
     };
   }
 
@@ -106,7 +106,7 @@ public final class Errors {
     return isSize(limit.limit()) ? problem.withStatus(ErrorCode.BODY_TOO_LARGE.status()) : problem;
   }
 
-  /** Whether the limit is one of how much was sent, rather than of a value within it. */
+  /** Returns whether the limit applies to the payload size rather than to a value in it. */
   private static boolean isSize(String limit) {
     return limit.equals("node.data") || limit.equals("transaction.bytes");
   }

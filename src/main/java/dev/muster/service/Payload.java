@@ -8,8 +8,8 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A content within JSON: as text if its bytes are UTF-8, whatever its type says, else in base64.
- * Either way, the bytes come back exactly.
+ * Content embedded losslessly in JSON: as text if it is valid UTF-8, regardless of its type, or
+ * else as Base64.
  */
 public record Payload(@Nullable String content, @Nullable String contentBase64) {
   public static final Payload NONE = new Payload(null, null);
@@ -21,10 +21,10 @@ public record Payload(@Nullable String content, @Nullable String contentBase64) 
         : new Payload(text, null);
   }
 
-  /** What the bytes say in UTF-8; absent if they are not. */
+  /** Decodes UTF-8, or returns null if the bytes are invalid. */
   static @Nullable String text(byte[] bytes) {
     String text = new String(bytes, StandardCharsets.UTF_8);
-    // It stands for what could not be read; or was there.
+    // U+FFFD either replaces invalid bytes or was in the input.
     if (text.indexOf('\uFFFD') < 0) {
       return text;
     }

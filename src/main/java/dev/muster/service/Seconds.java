@@ -4,7 +4,7 @@ import dev.muster.core.LimitExceededException;
 import dev.muster.core.Limits;
 import java.math.BigDecimal;
 
-/** Times to live in JSON: seconds, with decimals only where another door set milliseconds. */
+/** TTLs in JSON are in seconds, with decimals only if another protocol set milliseconds. */
 public final class Seconds {
   private static final long MILLIS = 1_000;
 
@@ -15,10 +15,10 @@ public final class Seconds {
   }
 
   /**
-   * A time to live that a client sent.
+   * Validates and converts a client's TTL.
    *
-   * @param limit the name of the limit that the bounds are
-   * @throws LimitExceededException in seconds, with the value as it was sent
+   * @param limit the limit's name in the error
+   * @throws LimitExceededException reporting the value and bounds in seconds
    */
   public static long toMillis(String limit, long seconds, long minMillis, long maxMillis) {
     long min = (minMillis + MILLIS - 1) / MILLIS;

@@ -6,9 +6,9 @@ import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.util.function.Supplier;
 
-/** Keeps what takes more than about two milliseconds off the event loop. */
+/** Offloads work that would block an event loop for more than about two milliseconds. */
 public final class Workers {
-  /** So many bytes are read, encoded or compressed in about two milliseconds. */
+  /** The size that takes about two milliseconds to parse, encode or compress. */
   public static final int INLINE_BYTES_MAX = 64 << 10;
 
   private Workers() {}

@@ -1,10 +1,9 @@
 package dev.muster.session;
 
-/** A session cannot be used as asked. Nothing has happened. */
+/** A session operation was rejected and had no effect. */
 public final class SessionException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** Why not. */
   public enum Reason {
     /** There is no such session, or it has ended. */
     NO_SESSION,

@@ -2,7 +2,7 @@ package dev.muster.session;
 
 import java.util.OptionalLong;
 
-/** How a session's id is written: in hexadecimal, for JSON's numbers lose the last of 63 bits. */
+/** Session ids are written in hexadecimal, because JSON numbers lose precision at 63 bits. */
 public final class SessionId {
   private static final int DIGITS_MAX = 16;
 
@@ -12,7 +12,7 @@ public final class SessionId {
     return Long.toHexString(id);
   }
 
-  /** Reads an id; empty if the text cannot be one. */
+  /** Parses an id; empty if it is malformed. */
   public static OptionalLong parse(String text) {
     if (text.isEmpty() || text.length() > DIGITS_MAX) {
       return OptionalLong.empty();

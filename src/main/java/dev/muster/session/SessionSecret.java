@@ -7,8 +7,8 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 
 /**
- * What proves that a caller may use a session: 16 random bytes, told once, to the one who opened
- * it. In text: 32 hexadecimal digits.
+ * A session's credential: 16 random bytes, written as 32 hexadecimal digits. It is returned only
+ * when the session is opened.
  */
 public final class SessionSecret {
   private static final int BYTES = 16;
@@ -26,9 +26,7 @@ public final class SessionSecret {
     return HEX.formatHex(secret.array());
   }
 
-  /**
-   * Whether this text is the session's secret. Takes as long for a wrong one as for the right one.
-   */
+  /** Compares the text with the session's secret in constant time. */
   public static boolean matches(Session session, String text) {
     byte[] offered;
     try {

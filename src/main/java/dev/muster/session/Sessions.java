@@ -17,9 +17,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Opens, keeps and ends sessions. Methods return at once, from any thread; futures end as {@link
- * Ledger}'s do, and with {@link SessionException} or {@link RefusedException} where the answer is
- * no.
+ * Opens, renews and closes sessions. Non-blocking and thread-safe. Futures fail like those of
+ * {@link Ledger}, or with {@link SessionException} or {@link RefusedException} on a rejection.
  */
 public final class Sessions {
   private static final int OPEN_ATTEMPTS_MAX = 3;
@@ -33,26 +32,21 @@ public final class Sessions {
     this.heartbeats = heartbeats;
   }
 
-  /**
-   * A session just opened.
-   *
-   * @param secret shown here and never again
-   */
+  /** A new session. This is the only result that includes its secret. */
   public record Opened(long id, String secret, long ttlMillis, long revision) {
-    /** Never shows the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
       return "Opened[" + SessionId.format(id) + "]";
     }
   }
 
-  /** A session's end. */
   public record Closed(long id, long revision) {}
 
   /**
-   * Opens a session, which lives until it has not been heard of for its time to live.
+   * Opens a session, which expires after its TTL without a heartbeat.
    *
-   * @throws dev.muster.core.LimitExceededException if the ttl or the owner passes its limit
+   * @throws dev.muster.core.LimitExceededException if the TTL or the owner is outside its limits
    * @throws SessionException if the owner is not {@link PlainText}
    */
   public CompletableFuture<Opened> open(long ttlMillis, String owner) {
@@ -85,7 +79,7 @@ public final class Sessions {
     }
   }
 
-  /** A command that opens a session under an id and with a secret that nobody can guess. */
+  /** Returns a command that opens a session with an unguessable id and secret. */
   public Command.OpenSession newSession(long ttlMillis, String owner) {
     long id;
     do {
@@ -95,7 +89,7 @@ public final class Sessions {
     return new Command.OpenSession(id, ttlMillis, owner, secret);
   }
 
-  /** The session is alive. Nothing enters the log. */
+  /** Renews the session without writing to the Raft log. */
   public CompletableFuture<Session> keepAlive(long id, String secret) {
     return authenticate(id, secret)
         .thenApply(
@@ -106,10 +100,10 @@ public final class Sessions {
   }
 
   /**
-   * Passes a sign of life on to the leader.
+   * Forwards a heartbeat to the leader.
    *
-   * @throws UnavailableException if this node knows of no leader: whoever sent it must not believe
-   *     that it counts
+   * @throws UnavailableException if no leader is known, so that the client does not assume the
+   *     session was renewed
    */
   public void heard(long id) {
     if (ledger.status().leader() == null) {
@@ -125,7 +119,7 @@ public final class Sessions {
     return authenticate(id, secret).thenCompose(session -> end(id));
   }
 
-  /** As {@link #close}, for a caller whose right to do so was looked at before. */
+  /** Like {@link #close}, for a caller that is already authorized. */
   public CompletableFuture<Closed> end(long id) {
     return ledger
         .submit(new Command.CloseSessions(List.of(), List.of(id)))
@@ -138,7 +132,7 @@ public final class Sessions {
             });
   }
 
-  /** The session, if it lives and this is its secret. */
+  /** Returns the session, or fails if it does not exist or the secret is wrong. */
   public CompletableFuture<Session> authenticate(long id, String secret) {
     return find(id)
         .thenApply(
@@ -151,8 +145,8 @@ public final class Sessions {
   }
 
   /**
-   * The session, if it lives. One that this node does not know may have been opened on another node
-   * a moment ago: a fresh read decides.
+   * Returns the session, or fails if a linearizable read does not find it. A local miss is not
+   * enough: it may have just been opened on another node.
    */
   public CompletableFuture<Session> find(long id) {
     Session known = ledger.local().sessions().get(id);

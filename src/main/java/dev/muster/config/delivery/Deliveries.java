@@ -25,24 +25,23 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The delivery ledger: which client was given which revision of an item, and what came of it. Each
- * node has pages of its own for what it hears, {@code
- * /muster/deliveries/{namespace}/{item}/{node}/{number}}, of a line for each {@link
- * DeliveryRecord}; {@link DeliveryRecorder} writes them. What was said is kept for a day, whether
- * its client is still there or not: then its page ends, which is a revision like any other change,
- * so that who follows the ledger learns of it.
+ * Delivery status: which client received which revision of an item, and with what result. Each
+ * node's {@link DeliveryRecorder} writes its own pages at {@code
+ * /muster/deliveries/{namespace}/{item}/{node}/p{number}}, with one line per {@link
+ * DeliveryRecord}.
+ *
+ * <p>Records are retained for a day, even if the client is gone. A page's expiry creates a
+ * revision, so watchers are notified.
  */
 public final class Deliveries {
-  /** Where those of all namespaces are. */
   public static final Path ALL = Path.of("/muster/deliveries");
 
   private static final Pattern UNSHOWABLE = Pattern.compile("[\\p{Cntrl}\\p{Cs}]+");
 
   private Deliveries() {}
 
-  /** What became of a revision at a client. */
   public enum Result {
-    /** It was sent to the client, which has not said what came of it. */
+    /** Sent to the client, which has not reported a result. */
     RECEIVED,
     APPLIED,
     FAILED;
@@ -53,14 +52,14 @@ public final class Deliveries {
   }
 
   /**
-   * What is known of one revision at one client.
+   * The status of one revision at one client.
    *
    * @param failure why it could not be applied; empty unless it failed
-   * @param millis when the client was given it last
+   * @param millis when the client last received it
    */
   public record DeliveryRecord(
       String client, long revision, Result result, String failure, long millis) {
-    /** Of a failure, the client's reason is kept on one line, shortened. */
+    /** Creates a record from a client's report. A failure reason is shortened to one line. */
     static DeliveryRecord of(String client, long revision, @Nullable String failure, long millis) {
       return failure == null
           ? new DeliveryRecord(client, revision, Result.APPLIED, "", millis)
@@ -72,7 +71,7 @@ public final class Deliveries {
               millis);
     }
 
-    /** Begins with the revision: so others are passed over without being read. */
+    /** The revision comes first, so that lines can be filtered without parsing. */
     private String line() {
       return revision + " " + millis + " " + result.text() + " " + client + " " + failure;
     }
@@ -93,9 +92,9 @@ public final class Deliveries {
   }
 
   /**
-   * One who was given an item.
+   * A client that received an item.
    *
-   * @param words about different revisions, that of which it was heard last first; one at least
+   * @param words one record per revision, most recent first; never empty
    */
   public record Recipient(String client, List<DeliveryRecord> words) {
     public DeliveryRecord last() {
@@ -103,22 +102,20 @@ public final class Deliveries {
     }
   }
 
-  /** Where those of a namespace are. */
   static Path of(String namespace) {
     return ALL.child(namespace);
   }
 
-  /** Where those of an item are. */
   public static Path of(String namespace, String item) {
     return of(namespace).child(Segments.of(item));
   }
 
-  /** All who were given an item lately, by their names. */
+  /** Returns an item's recent recipients, sorted by client name. */
   public static List<Recipient> recipients(State state, String namespace, String item) {
     return fold(records(state, namespace, item, page -> true, line -> true));
   }
 
-  /** What is known of one revision, by the names of the clients. */
+  /** Returns the records of one revision, sorted by client name. */
   public static List<DeliveryRecord> of(State state, String namespace, String item, long revision) {
     String start = revision + " ";
     return fold(
@@ -151,9 +148,8 @@ public final class Deliveries {
   }
 
   /**
-   * Why no client can have been given this revision of an item; absent if one may have been. What
-   * is older than the history that is kept may have been one, and so may the content of a rollout
-   * that is over: it is in no history.
+   * Returns a rejection if no client can have received this revision, or else null. Accepts
+   * revisions that may belong to a pruned release or to a past canary, which leaves no history.
    */
   static Outcome.@Nullable Refused refusal(
       State state, String namespace, String item, long revision) {
@@ -180,7 +176,7 @@ public final class Deliveries {
         current);
   }
 
-  /** Whether an item holds a secret, or did in a release that is kept: who failed may quote it. */
+  /** Returns whether the item or a retained release is secret. A failure report may quote it. */
   static boolean mayQuoteSecret(State state, String namespace, String item) {
     Node present = Configs.find(state, namespace, item);
     Node history = state.tree().find(Releases.of(namespace, item));
@@ -190,23 +186,23 @@ public final class Deliveries {
                 .anyMatch(release -> ItemMetadata.isSecret(release.attributes())));
   }
 
-  /** Whether to look through them may take milliseconds. */
+  /** Returns whether scanning the item's records may take milliseconds. */
   public static boolean isMuch(State state, String namespace, String item) {
     Node about = state.tree().find(of(namespace, item));
     return about != null && about.subtreeBytes() > ConfigLimits.PARSED_AT_ONCE_BYTES_MAX;
   }
 
-  /** Whether it is of this namespace, not of a former one of its name. */
+  /** Returns false for pages left over from a deleted namespace of the same name. */
   static boolean isOf(Node pages, Node namespace) {
     return pages.stat().createdRevision() > namespace.stat().createdRevision();
   }
 
   // ---- pages
 
-  /** The text of a page. */
+  /** Encodes records as a page. */
   static String page(Collection<DeliveryRecord> words) {
     StringBuilder text = new StringBuilder();
-    words.forEach(word -> text.append(word.line()).append('\n'));
+    words.forEach(record -> text.append(record.line()).append('\n'));
     return text.toString();
   }
 
@@ -214,13 +210,14 @@ public final class Deliveries {
     return page.data().utf8().lines().filter(lines).map(DeliveryRecord::of).toList();
   }
 
-  /** What words say together, by the names of the clients. */
+  /** Merges records into one recipient per client, sorted by name. */
   static List<Recipient> fold(List<DeliveryRecord> words) {
     Map<String, LinkedHashMap<Long, DeliveryRecord>> byClient = new TreeMap<>();
     words.stream()
         .sorted(Comparator.comparingLong(DeliveryRecord::millis))
         .forEach(
-            word -> add(word, byClient.computeIfAbsent(word.client, any -> new LinkedHashMap<>())));
+            record ->
+                add(record, byClient.computeIfAbsent(record.client, any -> new LinkedHashMap<>())));
     List<Recipient> recipients = new ArrayList<>();
     byClient.forEach(
         (client, known) -> {
@@ -233,18 +230,18 @@ public final class Deliveries {
   }
 
   /**
-   * @param known by revision, that which the client was given last at the end
+   * @param known the client's records by revision, most recently received last
    */
-  private static void add(DeliveryRecord word, Map<Long, DeliveryRecord> known) {
-    DeliveryRecord before = known.get(word.revision);
+  private static void add(DeliveryRecord record, Map<Long, DeliveryRecord> known) {
+    DeliveryRecord before = known.get(record.revision);
     if (before == null) {
-      known.put(word.revision, word);
+      known.put(record.revision, record);
       return;
     }
-    if (word.result == Result.RECEIVED) {
-      // Sent once more, which takes nothing back of what the client has said.
-      known.remove(word.revision);
-      known.put(word.revision, before.at(word.millis));
+    if (record.result == Result.RECEIVED) {
+      // A redelivery does not override the result that the client reported.
+      known.remove(record.revision);
+      known.put(record.revision, before.at(record.millis));
       return;
     }
     DeliveryRecord last = before;
@@ -252,15 +249,15 @@ public final class Deliveries {
       last = each;
     }
     if (last != before && last.result == Result.RECEIVED) {
-      // It has been sent another one meanwhile, of which it is still to speak.
-      known.put(word.revision, word.at(before.millis));
+      // Preserve the order: the client has since received another revision, not yet reported.
+      known.put(record.revision, record.at(before.millis));
     } else {
-      known.remove(word.revision);
-      known.put(word.revision, word);
+      known.remove(record.revision);
+      known.put(record.revision, record);
     }
   }
 
-  /** A text of somebody else's that can be shown on one line. */
+  /** Sanitizes and truncates untrusted text for display on one line. */
   public static String shortened(String text, int charsMax) {
     String line = UNSHOWABLE.matcher(text).replaceAll(" ").strip();
     return line.length() <= charsMax ? line : line.substring(0, charsMax - 1) + "…";

@@ -31,21 +31,21 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * How one node adds to {@link Deliveries}: a page at a time, where no other node writes. Pages are
- * merged as they become many, so that each word is written a few times at most. Whoever may read an
- * item adds to them: they have their own share of the data budget, and nobody else's.
+ * Appends pages to this node's own part of {@link Deliveries}. Pages are merged as they accumulate,
+ * so that each record is written only a few times. Read permission is enough to cause records, so
+ * they are limited to their own fraction of the data budget.
  */
 final class DeliveryPages {
   private DeliveryPages() {}
 
-  /** What writes words about an item; refused if there is no such item, or no room. */
+  /** Builds the write for an item's records. Rejected if the item is missing or the quota full. */
   static Writes.Decision add(
       State state,
       long capacityBytes,
       String namespace,
       String item,
       String node,
-      List<DeliveryRecord> words,
+      List<DeliveryRecord> records,
       long nowMillis) {
     Node present = NamespaceNodes.find(state, namespace);
     if (present == null) {
@@ -58,11 +58,11 @@ final class DeliveryPages {
     Path path = Deliveries.of(namespace, item).child(Segments.of(node));
     Node pages = state.tree().find(path);
     if (pages != null && !Deliveries.isOf(pages, present)) {
-      // Of a former namespace of this name. The next attempt finds none.
+      // Left over from a deleted namespace of the same name. Delete them and retry.
       return new Writes.Decision.Submit(
           new Command.Transact(guards, List.of(new Change.DeleteSubtree(path))), reply -> null);
     }
-    List<DeliveryRecord> taken = withinShare(state, capacityBytes, words);
+    List<DeliveryRecord> taken = withinShare(state, capacityBytes, records);
     if (taken.isEmpty()) {
       return Writes.refuse(
           Outcome.Reason.DATA_BUDGET,
@@ -82,15 +82,15 @@ final class DeliveryPages {
   }
 
   /**
-   * What was only sent has half of the share, and with what was applied three quarters: there is
-   * room left for failures, which halt rollouts.
+   * Accepts RECEIVED records up to half of the quota and APPLIED ones up to three quarters. This
+   * reserves capacity for failures, which halt rollouts.
    */
   private static List<DeliveryRecord> withinShare(
-      State state, long capacityBytes, List<DeliveryRecord> words) {
+      State state, long capacityBytes, List<DeliveryRecord> records) {
     Node all = state.tree().find(Deliveries.ALL);
     long bytes = all == null ? 0 : all.subtreeBytes();
     long quarter = capacityBytes / ConfigLimits.DELIVERIES_SHARE / 4;
-    return words.stream().filter(word -> bytes < quarter * quarters(word.result())).toList();
+    return records.stream().filter(record -> bytes < quarter * quarters(record.result())).toList();
   }
 
   private static int quarters(Result result) {
@@ -101,24 +101,24 @@ final class DeliveryPages {
     };
   }
 
-  private static Change page(Path path, List<DeliveryRecord> words, long ttlMillis) {
+  private static Change page(Path path, List<DeliveryRecord> records, long ttlMillis) {
     return new Change.Create(
         path.child("p"),
-        Bytes.utf8(Deliveries.page(words)),
+        Bytes.utf8(Deliveries.page(records)),
         TreePMap.empty(),
         new Life.Ttl(Math.max(Limits.NODE_TTL_MILLIS_MIN, ttlMillis)),
         true);
   }
 
-  /** What is left of pages stays no longer than the last of them would have. */
+  /** Replaces pages with one that expires when the last of them would have. */
   private static List<Change> replaced(
-      Path path, Node pages, List<String> names, List<DeliveryRecord> words, long nowMillis) {
+      Path path, Node pages, List<String> names, List<DeliveryRecord> records, long nowMillis) {
     List<Change> changes = new ArrayList<>();
     names.forEach(name -> changes.add(new Change.Delete(path.child(name))));
-    if (!words.isEmpty()) {
+    if (!records.isEmpty()) {
       long endMillis =
           names.stream().map(pages::child).mapToLong(DeliveryPages::endMillis).max().orElse(0);
-      changes.add(page(path, words, endMillis - nowMillis));
+      changes.add(page(path, records, endMillis - nowMillis));
     }
     return changes;
   }
@@ -129,7 +129,7 @@ final class DeliveryPages {
         : 0;
   }
 
-  /** Small ones as one: of those that end at about the same time, for they will end together. */
+  /** Merges small pages. Their expiry times must be close, because they will expire together. */
   private static List<Change> merged(Path path, Node pages, long nowMillis) {
     Map<Long, List<String>> byEnd =
         pages.children().entrySet().stream()
@@ -146,13 +146,13 @@ final class DeliveryPages {
     if (small.size() < 2) {
       return List.of();
     }
-    List<DeliveryRecord> words = new ArrayList<>();
-    small.forEach(name -> words.addAll(records(pages, name)));
+    List<DeliveryRecord> records = new ArrayList<>();
+    small.forEach(name -> records.addAll(records(pages, name)));
     return replaced(
         path,
         pages,
         small,
-        Deliveries.fold(words).stream().flatMap(each -> each.words().stream()).toList(),
+        Deliveries.fold(records).stream().flatMap(each -> each.words().stream()).toList(),
         nowMillis);
   }
 
@@ -162,8 +162,8 @@ final class DeliveryPages {
   }
 
   /**
-   * The page that has most of what can be spared, without it: that is all but each client's last
-   * revision and failures. If there is nothing to spare, the oldest page goes.
+   * Compacts the page with the most obsolete records, retaining only failures and each client's
+   * last revision. If no record is obsolete, deletes the oldest page.
    */
   private static List<Change> shrunk(Path path, Node pages, long nowMillis) {
     Map<String, List<DeliveryRecord>> byPage = new HashMap<>();
@@ -189,12 +189,12 @@ final class DeliveryPages {
         : replaced(path, pages, List.of(most), rest, nowMillis);
   }
 
-  private static List<DeliveryRecord> needed(List<DeliveryRecord> words, Map<String, Long> last) {
-    return words.stream()
+  private static List<DeliveryRecord> needed(List<DeliveryRecord> records, Map<String, Long> last) {
+    return records.stream()
         .filter(
-            word ->
-                word.result() == Result.FAILED
-                    || last.getOrDefault(word.client(), -1L) == word.revision())
+            record ->
+                record.result() == Result.FAILED
+                    || last.getOrDefault(record.client(), -1L) == record.revision())
         .toList();
   }
 }

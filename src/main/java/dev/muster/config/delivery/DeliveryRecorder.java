@@ -26,32 +26,32 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes down what this node knows of deliveries, into {@link Deliveries}. What comes within a
- * moment is written at once: a release reaches thousands of clients in a second, and all of them
- * say something. All methods return at once, from any thread.
+ * Writes this node's delivery records to {@link Deliveries}. Writes are batched, because a release
+ * reaches thousands of clients in a second and each of them reports back. Non-blocking and
+ * thread-safe.
  */
 public final class DeliveryRecorder implements AutoCloseable {
-  /** How long what clients say waits for what others say of the same item. */
+  /** The batching delay for client reports about the same item. */
   static final long SAID_MILLIS = 50;
 
-  /** The same for what nobody waits for; of a node that is killed, so much is not known. */
+  /** The batching delay for records that no caller waits for. A crash loses this window. */
   static final long SENT_MILLIS = 500;
 
-  /** Polls wait for a minute at most. */
+  /** The length of a client's renewal window. It must exceed the longest poll of one minute. */
   public static final long TURN_MILLIS = 120_000;
 
   private static final long RETRY_MILLIS = 1_000;
 
-  /** A client that starts is sent all of its items: they are written one after the other. */
+  /** Limits concurrent writes, because a starting client receives all of its items at once. */
   private static final int ITEMS_AT_ONCE_MAX = 8;
 
-  /** Runs a task later, where it may take some milliseconds. */
+  /** Schedules a task on a thread that may block for a few milliseconds. */
   @FunctionalInterface
   public interface Timer {
     void run(Runnable task, long delayMillis);
   }
 
-  /** In place of a client's reason. */
+  /** Replaces a client's failure reason. */
   private static final String WITHHELD =
       "The reason is not stored because it may contain a secret.";
 
@@ -61,24 +61,24 @@ public final class DeliveryRecorder implements AutoCloseable {
   private final Timer timer;
   private final Runnable end;
 
-  /** What is to be written. Guarded by this, with all below. */
+  /** Pending records. Guarded by this, as is the mutable state below. */
   private final Map<Item, Draft> drafts = new HashMap<>();
 
-  /** Items whose turn to be written has come, while others are. */
+  /** Items that are due but waiting for a write slot. */
   private final Set<Item> due = new LinkedHashSet<>();
 
   private int waiting;
   private int writing;
 
-  /** Nothing is added any more. */
+  /** Set once new records are rejected. */
   private boolean isOver;
 
   private final CompletableFuture<Void> finished = new CompletableFuture<>();
 
-  /** What is to be looked up before it is noted. */
+  /** The number of queued renewals. */
   private final AtomicInteger renewing = new AtomicInteger();
 
-  /** What clients were sent last that ask again and again, without saying what they have. */
+  /** The last record per recipient, to deduplicate repeated reads that send no revision. */
   private final Map<Recipient, DeliveryRecord> sent =
       new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
@@ -90,9 +90,9 @@ public final class DeliveryRecorder implements AutoCloseable {
       };
 
   /**
-   * Notes with a thread of their own.
+   * Creates a recorder with its own thread.
    *
-   * @param node this node's name: no other writes where it does
+   * @param node this node's name, which must be unique because it determines the write path
    * @param clockMillis the clock that entries are stamped with
    */
   public static DeliveryRecorder open(Ledger ledger, String node, LongSupplier clockMillis) {
@@ -126,7 +126,7 @@ public final class DeliveryRecorder implements AutoCloseable {
   private record Recipient(Item item, String client) {}
 
   /**
-   * @param told by what came of writing it; absent if nobody waits for that
+   * @param told completes with the write's outcome; null if no caller waits
    */
   private record Line(DeliveryRecord word, @Nullable CompletableFuture<Outcome> told) {}
 
@@ -137,9 +137,9 @@ public final class DeliveryRecorder implements AutoCloseable {
   }
 
   /**
-   * A client is sent a content.
+   * Records that a revision was sent to a client.
    *
-   * @param had the revision that the client says it has; 0 if it says nothing
+   * @param had the revision that the client reported having, or 0
    */
   public void sent(String namespace, String item, String client, long had, long revision) {
     Recipient recipient = new Recipient(new Item(namespace, item), client);
@@ -159,7 +159,7 @@ public final class DeliveryRecorder implements AutoCloseable {
 
   private void note(Recipient recipient, DeliveryRecord word) {
     synchronized (this) {
-      // What clients say themselves has as much room again.
+      // Half of the queue is reserved for client reports.
       if (!add(recipient.item, new Line(word, null), ConfigLimits.DELIVERIES_WAITING_MAX / 2)) {
         return;
       }
@@ -169,8 +169,8 @@ public final class DeliveryRecorder implements AutoCloseable {
   }
 
   /**
-   * A client says that it has a revision: what is known of that stays known. Not if the item never
-   * had it, as after a backup was restored.
+   * Renews the record of a revision that a client still has. Ignored if the item never had that
+   * revision, as can happen after restoring a backup.
    */
   public void has(String namespace, String item, String client, long revision) {
     Recipient recipient = new Recipient(new Item(namespace, item), client);
@@ -178,10 +178,10 @@ public final class DeliveryRecorder implements AutoCloseable {
       return;
     }
     if (renewing.incrementAndGet() > ConfigLimits.DELIVERIES_WAITING_MAX) {
-      renewing.decrementAndGet(); // it says so again
+      renewing.decrementAndGet(); // The client will report it again.
       return;
     }
-    // To look it up may take milliseconds.
+    // The lookup may take milliseconds.
     timer.run(
         () -> {
           renewing.decrementAndGet();
@@ -210,9 +210,9 @@ public final class DeliveryRecorder implements AutoCloseable {
   }
 
   /**
-   * Whether it is this client's turn to be noted with what it has, though nothing new was sent to
-   * it: twice within the time for which that is known, each at a time of its own. Who asks once
-   * within {@link #TURN_MILLIS} does not miss it.
+   * Returns whether the client's records are due for renewal. The window opens twice per retention
+   * period, staggered by client. A client that polls at least every {@link #TURN_MILLIS} never
+   * misses it.
    */
   public boolean isTurnOf(String client) {
     long period = ConfigLimits.DELIVERIES_KEPT_MILLIS / 2;
@@ -221,19 +221,18 @@ public final class DeliveryRecorder implements AutoCloseable {
   }
 
   /**
-   * A client says that it has applied a revision, or why it could not.
+   * Records a client's report that it applied a revision or failed to.
    *
-   * @param failure shortened, if it is long, and not kept, if it may quote a secret; absent if the
-   *     client has applied the revision
-   * @return ends when that is written, and known on all nodes; or refused, if the item never had
-   *     such a revision
+   * @param failure null on success; truncated if long, and withheld if it may quote a secret
+   * @return completes once the record is committed, or with a rejection if the item never had the
+   *     revision
    */
   public CompletableFuture<Outcome> said(
       String namespace, String item, String client, long revision, @Nullable String failure) {
     if (Deliveries.refusal(ledger.local(), namespace, item, revision) == null) {
       return note(namespace, item, client, revision, failure);
     }
-    // The node that gave it to the client may be ahead of this one.
+    // The node that served the revision may be ahead of this one.
     return ledger
         .fresh()
         .thenCompose(
@@ -265,12 +264,12 @@ public final class DeliveryRecorder implements AutoCloseable {
     return new UnavailableException(UnavailableException.Outcome.NOT_DONE, why);
   }
 
-  /** How much is not written yet. */
+  /** Returns the number of unwritten records. */
   public synchronized int waiting() {
     return waiting;
   }
 
-  /** Whether there was room for it. */
+  /** Queues a record. Returns false if the queue is full or closed. */
   private synchronized boolean add(Item item, Line line, int waitingMax) {
     if (isOver || waiting >= waitingMax) {
       return false;
@@ -281,9 +280,9 @@ public final class DeliveryRecorder implements AutoCloseable {
   }
 
   /**
-   * Writes what waits without waiting for more, and takes nothing after it.
+   * Flushes pending records and rejects new ones.
    *
-   * @return ends when all is written; not before there is a leader
+   * @return completes when all are written, which requires a leader
    */
   public CompletableFuture<Void> finish() {
     List<Item> left;
@@ -298,7 +297,7 @@ public final class DeliveryRecorder implements AutoCloseable {
     return finished;
   }
 
-  /** Ends what waits: of what was only sent, nobody is told. */
+  /** Fails pending client reports, and silently discards other pending records. */
   @Override
   public void close() {
     end.run();

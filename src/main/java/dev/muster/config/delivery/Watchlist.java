@@ -15,14 +15,14 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client has of many items: where each is, and the revision that the client has of it.
- * Immutable and small, since thousands of them wait: a sorted array of texts and one of numbers,
- * both of which watchlists may share.
+ * The paths of the items that a client watches, and its revision of each. Immutable and compact,
+ * because thousands of polls hold one: a sorted array of paths and an array of revisions, both of
+ * which can be shared.
  */
 public final class Watchlist {
   public static final int ITEMS_MAX = 3_000;
 
-  /** The revision of an item that is not there, and of one that the client knows nothing about. */
+  /** The revision of an item that does not exist, or that the client does not have. */
   public static final long ABSENT = 0;
 
   private final String[] paths;
@@ -36,22 +36,22 @@ public final class Watchlist {
   }
 
   /**
-   * An item that is not what the client has.
+   * An item that differs from the client's version.
    *
-   * @param item absent if it is not there
-   * @param ofRollout whether it is a content that only some are given
+   * @param item null if it does not exist
+   * @param ofRollout whether it is a canary
    */
   public record Difference(String namespace, String name, @Nullable Node item, boolean ofRollout) {
-    /** The revision that last modified it; {@link #ABSENT} if it is not there. */
+    /** Returns the item's modified revision, or {@link #ABSENT}. */
     public long revision() {
       return Watchlist.revision(item);
     }
   }
 
   /**
-   * A watchlist.
+   * Creates an unshared watchlist.
    *
-   * @param known revisions by {@link Configs#path}
+   * @param known the client's revisions by {@link Configs#path}
    */
   public static Watchlist of(SortedMap<Path, Long> known) {
     return new Watchlist(
@@ -60,7 +60,7 @@ public final class Watchlist {
         false);
   }
 
-  /** The same, sharing what it has in common with watchlists that were met before. */
+  /** Returns a copy with interned arrays. */
   public Watchlist shared(SharedPaths shared) {
     String[] samePaths = shared.same(paths);
     long[] sameRevisions = shared.same(revisions);
@@ -68,7 +68,7 @@ public final class Watchlist {
         samePaths, sameRevisions, samePaths != paths && sameRevisions != revisions);
   }
 
-  /** Whether another, met before, has all that this one is made of: then it costs nothing. */
+  /** Returns whether both arrays came from earlier watchlists, and so cost no extra memory. */
   public boolean isShared() {
     return isShared;
   }
@@ -77,60 +77,59 @@ public final class Watchlist {
     return paths.length;
   }
 
-  /** Where an item is; they are in order. */
+  /** Returns an item's path, in sorted order. */
   public String path(int index) {
     return paths[index];
   }
 
-  /** The revision that the client has of an item. */
+  /** Returns the client's revision of an item. */
   public long revision(int index) {
     return revisions[index];
   }
 
-  /** The position of an item; negative, as of a binary search, if it is not in the list. */
+  /** Returns an item's index, or a negative value as in a binary search. */
   public int indexOf(String path) {
     return Arrays.binarySearch(paths, path);
   }
 
-  /** Stands for the items, whatever the client has of them: the same where lists share them. */
+  /** Returns an identity key that is the same for watchlists that share their paths array. */
   public Object sameItems() {
     return paths;
   }
 
-  /** The same for lists of the same items, shared or not. */
+  /** Returns a hash of the paths, whether or not they are shared. */
   public int hashOfItems() {
     return Arrays.hashCode(paths);
   }
 
-  /** The newest revision that the client has of any of them: no older state may be shown to it. */
+  /** Returns the client's newest revision. It must not be served an older state. */
   public long newest() {
     return Arrays.stream(revisions).max().orElse(ABSENT);
   }
 
-  /** Where the items are, in order. */
+  /** Returns the items' paths, sorted. */
   public List<Path> items() {
     return Arrays.stream(paths).map(Path::trusted).toList();
   }
 
-  /** Where the namespaces of the items keep theirs, in order. */
+  /** Returns the config folders of the items' namespaces, in order. */
   public List<Path> namespaces() {
     return Arrays.stream(paths).map(Watchlist::namespace).distinct().map(Path::trusted).toList();
   }
 
-  /** Whether any of these changes is one of an item of this list. Looks at nothing else. */
+  /** Returns whether any event's path is in this list, without reading the state. */
   public boolean concerns(Changes.Batch changes) {
     return changes.events().stream()
         .anyMatch(event -> Arrays.binarySearch(paths, event.path().toString()) >= 0);
   }
 
   /**
-   * The items that are something else in this state than what the client has. Those that changed
-   * longest ago come first: if not all can be told at once, none waits for ever. About a
-   * microsecond for each item of the list.
+   * Returns the items that differ from the client's versions, oldest change first, so that none
+   * starves if responses are truncated. Takes about a microsecond per watched item.
    *
-   * @param asker whose list it is: some are given other contents first
+   * @param recipient the client, for canary selection
    */
-  public List<Difference> differences(State state, Recipient asker) {
+  public List<Difference> differences(State state, Recipient recipient) {
     List<Difference> found = new ArrayList<>();
     String folderPath = "";
     Node folder = null;
@@ -138,7 +137,7 @@ public final class Watchlist {
     for (int i = 0; i < paths.length; i++) {
       String path = paths[i];
       int slash = path.lastIndexOf('/');
-      // They are sorted: most are in the same folder as the one before.
+      // Paths are sorted, so most share the previous one's folder.
       if (slash != folderPath.length() || !path.startsWith(folderPath)) {
         folderPath = path.substring(0, slash);
         folder = state.tree().find(Path.trusted(folderPath));
@@ -149,7 +148,7 @@ public final class Watchlist {
       Node shown =
           item == null || rollouts == null
               ? item
-              : Rollouts.select(rollouts, name(path), item, asker);
+              : Rollouts.select(rollouts, name(path), item, recipient);
       if (revision(shown) != revisions[i]) {
         found.add(new Difference(namespaceName(path), name(path), shown, shown != item));
       }
@@ -171,7 +170,7 @@ public final class Watchlist {
     return path.substring(namespace(path).length() + 1);
   }
 
-  /** {@code /config/shop} of {@code /config/shop/checkout/application.yaml}. */
+  /** Returns {@code /config/shop} for {@code /config/shop/checkout/application.yaml}. */
   private static String namespace(String path) {
     return path.substring(0, path.indexOf('/', path.indexOf('/', 1) + 1));
   }

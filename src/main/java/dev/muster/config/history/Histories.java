@@ -12,14 +12,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
-/** The histories of a namespace's items, as a listing. */
+/** Lists the item histories of a namespace. */
 public final class Histories {
   private Histories() {}
 
   /**
-   * The history of an item that is or was.
+   * The history of an existing or deleted item.
    *
-   * @param newest what happened to it last
    * @param content the newest release that it can be rolled back to
    */
   public record History(String item, Release newest, @Nullable Release content) {
@@ -29,18 +28,17 @@ public final class Histories {
   }
 
   /**
-   * Some of a listing.
+   * A page of histories.
    *
-   * @param next the item that the next page begins after; absent if this is the last
+   * @param next the item that the next page starts after; null on the last page
    */
   public record Page(List<History> histories, @Nullable String next) {}
 
   /**
-   * Up to {@code limit} histories after an item. A page that looked at {@link
-   * ConfigLimits#PAGE_LOOKED_AT_MAX} ends, however many it found.
+   * Returns up to {@code limit} histories. A page ends early after scanning {@link
+   * ConfigLimits#PAGE_LOOKED_AT_MAX} of them.
    *
-   * @param afterItem {@code ""} for the first ones
-   * @param deletedOnly only of items that are deleted
+   * @param afterItem {@code ""} for the first page
    */
   public static Page page(
       State state, String namespace, String afterItem, int limit, boolean deletedOnly) {

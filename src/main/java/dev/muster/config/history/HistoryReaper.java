@@ -20,42 +20,41 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drops releases that need not be kept any more of items that nobody writes, and the histories of
- * items that were deleted long ago. Goes through all histories once a minute, some of them in each
- * tick. What is left of the histories of a namespace that was deleted goes at once, in parts: there
- * may be too much for one revision. Ages are told by the clocks of the nodes: that of whoever
- * wrote, and that of the leader.
+ * A leader task that applies {@link Retention} to idle and deleted items. It scans all histories
+ * once a minute, spread over ticks. A deleted namespace's histories are removed right away, in
+ * batches because they may be too large for one revision. Ages compare the writing node's clock
+ * with the leader's.
  */
 public final class HistoryReaper implements Duty {
   static final long PAUSE_MILLIS = 60_000;
 
-  /** Histories looked at in one tick; the next tick goes on behind them. */
+  /** Histories scanned per tick. The next tick resumes from there. */
   static final int SCANNED_MAX = 2_000;
 
   static final int COMMANDS_UNDER_WAY_MAX = 64;
 
-  /** Of one history in one transaction; the next pass drops more. */
+  /** Releases deleted from one history per transaction. The next pass deletes more. */
   static final int RELEASES_AT_ONCE_MAX = 100;
 
-  /** Of a namespace that was deleted, in one transaction; the next tick drops more. */
+  /** Nodes of a deleted namespace removed per transaction. The next tick removes more. */
   static final int REMAINS_AT_ONCE_MAX = 2_000;
 
   private final Ledger ledger;
   private final LongSupplier clockMillis;
 
-  /** Guarded by this: answers come on other threads. */
+  /** Guarded by this, because replies arrive on other threads. */
   private final Set<Path> underWay = new HashSet<>();
 
   private Tenure tenure = new Tenure(0);
   private long nextPassMillis;
 
-  /** The history to begin with, in the namespace to begin with; empty for the first ones. */
+  /** With {@link #history}, the position at which the scan resumes; empty at the start. */
   private String namespace = "";
 
   private String history = "";
   private int looks;
 
-  /** What the namespaces were when no history was left of one that is deleted. */
+  /** The namespaces' revision when no deleted namespace had histories left. */
   private long tidyRevision;
 
   /**
@@ -97,7 +96,7 @@ public final class HistoryReaper implements Duty {
     }
   }
 
-  // ---- namespaces that were deleted
+  // ---- deleted namespaces
 
   private void dropRemains(State state, Node all) {
     long revision = state.tree().subtreeRevision(NamespaceNodes.ALL);
@@ -119,7 +118,7 @@ public final class HistoryReaper implements Duty {
     }
   }
 
-  /** What drops the first of what is left of them; nobody writes there any more. */
+  /** Returns a command that removes the next batch. A deleted namespace has no other writers. */
   private Command remains(String name, Path path, Node histories) {
     List<Guard> guards = List.of(tenure.fence(), new Guard.Absent(NamespaceNodes.path(name)));
     if (histories.subtreeNodes() <= REMAINS_AT_ONCE_MAX) {
@@ -138,14 +137,14 @@ public final class HistoryReaper implements Duty {
     return new Command.Transact(guards, changes);
   }
 
-  // ---- namespaces that are there
+  // ---- existing namespaces
 
   private void goOnAt(String nextNamespace, String nextHistory) {
     namespace = nextNamespace;
     history = nextHistory;
   }
 
-  /** Whether it came to the end. */
+  /** Continues the scan, and returns whether it finished. */
   private boolean through(State state, Node all) {
     for (Map.Entry<String, Node> entry : all.children().tailMap(namespace, true).entrySet()) {
       String from = entry.getKey().equals(namespace) ? history : "";
@@ -182,7 +181,7 @@ public final class HistoryReaper implements Duty {
     }
     List<Guard> guards = new ArrayList<>(List.of(tenure.fence(), asSet));
     if (retention.isOver(releases, now)) {
-      // Whoever restores it meanwhile makes a release.
+      // A concurrent restore adds a release, which fails this guard.
       guards.add(new Guard.Unchanged(path, releases.stat().subtreeRevision()));
       return new Command.Transact(guards, List.of(new Change.DeleteSubtree(path)));
     }

@@ -16,20 +16,15 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The releases of all items, newest first. There is no index of them: each node tells the newest
- * revision at or under it, so that histories which changed long ago are passed over without a look
- * inside.
+ * Lists the releases of all items, newest first. Instead of an index, it uses subtree revisions to
+ * skip histories without recent changes.
  */
 public final class RecentChanges {
   private RecentChanges() {}
 
-  /** A release and the item that it is of. */
   public record Change(String namespace, String item, Release release) {}
 
-  /**
-   * Where a release stands among all. One revision may have made many, of an import for example:
-   * they follow each other by name.
-   */
+  /** A release's sort position. Releases of the same revision, as in an import, sort by name. */
   public record Place(long revision, String namespace, String item, long release)
       implements Comparable<Place> {
     private static final Comparator<Place> NEWEST_FIRST =
@@ -45,21 +40,20 @@ public final class RecentChanges {
     }
   }
 
-  /** Tells a change that is looked for by what costs little to read. */
+  /** Filters changes by fields that are cheap to read. */
   @FunctionalInterface
   public interface Wanted {
     boolean test(String item, Publication publication);
   }
 
   /**
-   * Which releases make a page.
+   * The filters and limits of a page.
    *
-   * @param namespace absent for all
-   * @param prefix of the names of the items
-   * @param wanted what else decides; absent if nothing does
-   * @param after the place that the page begins after; absent for the newest
-   * @param looksMax how many releases may be looked at: a page may end, even empty, before there is
-   *     enough in it
+   * @param namespace null for all namespaces
+   * @param prefix the item name prefix
+   * @param wanted an optional additional filter
+   * @param after the position to start after; null for the first page
+   * @param looksMax the maximum number of releases scanned, which can make a page short or empty
    */
   public record Selection(
       @Nullable String namespace,
@@ -70,18 +64,18 @@ public final class RecentChanges {
       int looksMax) {}
 
   /**
-   * A page.
+   * A page of changes, newest first.
    *
-   * @param next the place that the next page begins after; absent if this is the last
+   * @param next the position that the next page starts after; null on the last page
    */
   public record Page(List<Change> changes, @Nullable Place next) {}
 
-  /** Where the releases of a namespace are, or those of all. */
+  /** Returns the path of a namespace's releases, or of all releases for null. */
   public static Path path(@Nullable String namespace) {
     return namespace == null ? Releases.ALL : Releases.of(namespace);
   }
 
-  /** A page; what is left of namespaces that were deleted has no part in it. */
+  /** Returns a page, excluding the leftovers of deleted namespaces. */
   public static Page page(State state, Selection selection) {
     PriorityQueue<Head> heads = newestHeads(state, selection);
     List<Change> found = new ArrayList<>();
@@ -107,8 +101,8 @@ public final class RecentChanges {
   }
 
   /**
-   * The newest release behind the place of each of the items where that is newest. They are as many
-   * as releases may be looked at: no other item can have one among those.
+   * Finds each item's first release after the cursor, and retains only as many of the newest as the
+   * page can scan. No other item can appear on the page.
    */
   private static PriorityQueue<Head> newestHeads(State state, Selection selection) {
     int most = (selection.wanted == null ? selection.limit : selection.looksMax) + 1;
@@ -140,13 +134,13 @@ public final class RecentChanges {
     return newestFirst;
   }
 
-  /** Whether all below a node is older than each of those found, which are enough. */
+  /** Returns whether the heap is full and the whole subtree is older than its oldest entry. */
   private static boolean isTooOld(Node node, PriorityQueue<Head> oldestFirst, int most) {
     Head oldest = oldestFirst.size() < most ? null : oldestFirst.peek();
     return oldest != null && node.stat().subtreeRevision() < oldest.place.revision;
   }
 
-  /** With their histories, those that changed last first. */
+  /** Returns the namespaces' history nodes, most recently changed first. */
   private static List<Map.Entry<String, Node>> namespaces(State state, @Nullable String only) {
     Node all = state.tree().find(Releases.ALL);
     List<Map.Entry<String, Node>> found = new ArrayList<>();
@@ -163,15 +157,15 @@ public final class RecentChanges {
   }
 
   /**
-   * A release, with a way to the older ones of its item.
+   * A position in one item's history.
    *
-   * @param older at the next one; whoever asks for it has done with this head
+   * @param older the remaining releases; advancing it invalidates this head
    */
   private record Head(
       Place place, String name, Node release, Iterator<Map.Entry<String, Node>> older)
       implements Comparable<Head> {
 
-    /** The newest release of a history behind a place; absent if there is none. */
+    /** Returns the history's first release after the position, or null. */
     static @Nullable Head first(
         String namespace, Map.Entry<String, Node> history, @Nullable Place after) {
       String item = Segments.name(history.getKey());
@@ -200,7 +194,7 @@ public final class RecentChanges {
       return new Head(place, release.getKey(), node, older);
     }
 
-    /** The one before it; absent if there is none. */
+    /** Advances to the next older release, or returns null. */
     @Nullable Head next() {
       return older.hasNext() ? of(place.namespace, place.item, older.next(), older) : null;
     }

@@ -23,16 +23,14 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * The history of items. Whatever changes an item makes a release in the same transaction: a node
- * {@code /history/{namespace}/{item}/r{number}} that never changes, with the content and who
- * changed it and why. An item's name is one segment there, its slashes and percent signs
- * percent-encoded, so that no item's history is in the way of another's.
+ * Item history. Every change creates a release in the same transaction: an immutable node {@code
+ * /history/{namespace}/{item}/r{number}} with the content, author and message. The item name is a
+ * single segment, with slashes and percent signs percent-encoded, so that histories cannot collide.
  *
- * <p>How many are kept, and for how long, also of an item that is deleted, says the namespace's
- * {@link Retention}.
+ * <p>The namespace's {@link Retention} limits the number and age of releases, including those of
+ * deleted items.
  */
 public final class Releases {
-  /** Where the histories of all namespaces are. */
   static final Path ALL = Path.of("/history");
 
   private static final String PREFIX = "r";
@@ -43,10 +41,9 @@ public final class Releases {
 
   private Releases() {}
 
-  /** What a release did. */
   public enum Action {
     PUBLISHED,
-    /** The same content got another owner, description or labels. */
+    /** Only the metadata changed. */
     DESCRIBED,
     DELETED,
     ROLLED_BACK;
@@ -61,11 +58,11 @@ public final class Releases {
   }
 
   /**
-   * A release.
+   * One version of an item.
    *
-   * @param number counts the changes of the item, from 1 on
-   * @param revision that made it
-   * @param origin the number of the release that was published again; 0 for none
+   * @param number its sequence number within the item, starting at 1
+   * @param revision the revision that created it
+   * @param origin the number of the republished release, or 0
    */
   public record Release(
       long number,
@@ -78,7 +75,7 @@ public final class Releases {
       Bytes content,
       ItemMetadata metadata) {
 
-    /** What the item held from then on. */
+    /** Returns the item's content as of this release. */
     public Content held() {
       return new Content(contentType, content, metadata.isSecret());
     }
@@ -98,17 +95,15 @@ public final class Releases {
     }
   }
 
-  /** Some of a history, newest first. */
+  /** A page of releases, newest first. */
   public record Page(List<Release> releases, boolean more) {}
 
-  // ---- where things are
+  // ---- paths
 
-  /** Where all histories of a namespace are. */
   public static Path of(String namespace) {
     return ALL.child(namespace);
   }
 
-  /** Where an item's history is. */
   public static Path of(String namespace, String item) {
     return ALL.resolve(namespace + '/' + Segments.of(item));
   }
@@ -118,20 +113,20 @@ public final class Releases {
   }
 
   private static String name(long number) {
-    // As the tree names them, whatever digits the default locale has.
+    // Must match the tree's sequential names in every locale.
     return PREFIX + String.format(Locale.ROOT, "%010d", number - 1);
   }
 
   // ---- reading
 
-  /** The release of that number; absent if there was none, or it is not kept any more. */
+  /** Returns the release, or null if it never existed or is no longer retained. */
   public static @Nullable Release find(State state, String namespace, String item, long number) {
     Node history = state.tree().find(of(namespace, item));
     Node release = history == null ? null : history.children().get(name(number));
     return release == null ? null : Release.of(name(number), release);
   }
 
-  /** The release that was in force at a time; absent if none is kept that is so old. */
+  /** Returns the release that was current at a time, or null if none that old is retained. */
   public static @Nullable Release at(State state, String namespace, String item, long millis) {
     for (Release release : newestFirst(state, namespace, item)) {
       if (release.millis() <= millis) {
@@ -156,8 +151,8 @@ public final class Releases {
   }
 
   /**
-   * Whether a revision made a release, given the node above those that are kept: of what is older
-   * than they are, it may have.
+   * Returns whether the revision may have created a release in this history. If releases have been
+   * pruned, any revision before the oldest retained one may have.
    */
   public static boolean mayHaveMade(Node history, long revision) {
     String oldest = history.children().firstKey();
@@ -183,13 +178,13 @@ public final class Releases {
 
   // ---- writing
 
-  /** What makes a release of an item's deletion, and drops what need not be kept any more. */
+  /** Appends the changes that record a deletion and prune old releases. */
   public static void addDeletion(
       State state, Path item, Publication publication, List<Change> changes) {
     add(state, item, Action.DELETED, TreePMap.empty(), Bytes.EMPTY, publication, changes);
   }
 
-  /** What makes a release of an edition, and drops what need not be kept any more. */
+  /** Appends the changes that record an edition and prune old releases. */
   public static void add(
       State state, Path item, Edit.Edition edition, Publication publication, List<Change> changes) {
     PSortedMap<String, String> attributes = edition.metadata().in(TreePMap.empty());
@@ -223,13 +218,13 @@ public final class Releases {
         new Change.Create(path.child(PREFIX), content, attributes, Life.persistent(), true));
   }
 
-  /** The attributes with who made something, and why. */
+  /** Adds the author and message to the attributes. */
   public static PSortedMap<String, String> with(
       PSortedMap<String, String> attributes, Publication publication) {
     return with(with(attributes, AUTHOR, publication.author()), MESSAGE, publication.message());
   }
 
-  /** The name of the newest release with a content; absent if a deletion is all that there is. */
+  /** Returns the name of the newest release with content, or null if only a deletion remains. */
   static @Nullable String newestContent(Node history) {
     PSortedMap<String, Node> releases = history.children();
     String newest = releases.lastKey();
@@ -240,7 +235,7 @@ public final class Releases {
     return releases.size() == 1 ? null : releases.headMap(newest).lastKey();
   }
 
-  /** Whether an item that is not there was secret when it was there last. */
+  /** Returns whether a deleted item's last content was secret. */
   public static boolean wasSecret(State state, String namespace, String item) {
     Node history = state.tree().find(of(namespace, item));
     String newest = history == null || history.children().isEmpty() ? null : newestContent(history);
@@ -248,19 +243,17 @@ public final class Releases {
     return release != null && ItemMetadata.isSecret(release.attributes());
   }
 
-  /** What a release did, given its node. */
   static Action action(Node release) {
     return Action.of(release.attributes().getOrDefault(ACTION, Action.PUBLISHED.text()));
   }
 
-  /** Who made a release, and why, given its node. */
   public static Publication publication(Node release) {
     PSortedMap<String, String> attributes = release.attributes();
     return new Publication(
         attributes.getOrDefault(AUTHOR, ""), attributes.getOrDefault(MESSAGE, ""));
   }
 
-  /** The number of the release that a transaction has made; 0 if it has made none. */
+  /** Returns the number of the release that a transaction created, or 0. */
   public static long made(Reply.Done done) {
     for (Reply.Outcome outcome : done.outcomes()) {
       Path path = outcome.path();

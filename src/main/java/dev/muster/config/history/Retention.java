@@ -14,27 +14,27 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
 /**
- * How much of the history of its items a namespace keeps. A release goes, the oldest first,
+ * A namespace's history retention policy. Releases are pruned, oldest first:
  *
  * <ul>
- *   <li>if the item has more than {@code releasesMax}, or more than {@link
- *       ConfigLimits#RELEASES_BYTES_MAX} bytes of them;
- *   <li>if it has not been in force for {@code days}: the one that was when they began stays, so
- *       that what the item was at any time since is known.
+ *   <li>if the item has more than {@code releasesMax} releases, or they exceed {@link
+ *       ConfigLimits#RELEASES_BYTES_MAX} bytes;
+ *   <li>if they were superseded at least {@code days} ago, so that the item's content is known for
+ *       any time within that window.
  * </ul>
  *
- * The newest stays, and the newest content, which is what a deleted item is restored from. The
- * whole history of an item goes {@code deletedDays} after its deletion.
+ * <p>The newest release is retained, as is the newest content, from which a deleted item is
+ * restored. The whole history is removed {@code deletedDays} after the item's deletion.
  *
- * @param days 0 for ever
+ * @param days 0 for no age limit
  */
 public record Retention(int releasesMax, int days, int deletedDays) {
   public static final Retention DEFAULT =
       new Retention(ConfigLimits.RELEASES_KEPT_DEFAULT, 0, ConfigLimits.DELETED_DAYS_DEFAULT);
 
   /**
-   * Old ones go several at once when an item is written, and a few too many are kept until then:
-   * concurrent writers of an item then seldom drop the same ones.
+   * Writes prune in batches of this size and tolerate the excess until then, so that concurrent
+   * writers rarely delete the same releases.
    */
   private static final int DROPPED_BY_A_WRITE_MAX = 16;
 
@@ -43,9 +43,9 @@ public record Retention(int releasesMax, int days, int deletedDays) {
   private static final String DELETED_DAYS = "history.deleted-days";
 
   /**
-   * What a writer wants of it; what is absent stays.
+   * A partial update. Null fields are left unchanged.
    *
-   * @param days 0 for ever
+   * @param days 0 for no age limit
    */
   public record Update(
       @Nullable Integer releasesMax, @Nullable Integer days, @Nullable Integer deletedDays) {
@@ -65,7 +65,7 @@ public record Retention(int releasesMax, int days, int deletedDays) {
       }
     }
 
-    /** Attributes of a namespace, with those of another one's history replaced as wished. */
+    /** Adds the settings to a namespace's attributes, taking unset ones from {@code before}. */
     public PSortedMap<String, String> in(
         PSortedMap<String, String> attributes, PSortedMap<String, String> before) {
       PSortedMap<String, String> all = attributes;
@@ -77,20 +77,19 @@ public record Retention(int releasesMax, int days, int deletedDays) {
     private static PSortedMap<String, String> with(
         PSortedMap<String, String> attributes,
         String name,
-        @Nullable Integer wished,
+        @Nullable Integer requested,
         PSortedMap<String, String> before) {
-      String value = wished == null ? before.get(name) : wished.toString();
+      String value = requested == null ? before.get(name) : requested.toString();
       return value == null ? attributes : attributes.plus(name, value);
     }
   }
 
-  /** A namespace's; the default if it says nothing. */
+  /** Returns the namespace's policy, with defaults for unset values. */
   static Retention of(State state, String namespace) {
     Node node = NamespaceNodes.find(state, namespace);
     return node == null ? DEFAULT : of(node);
   }
 
-  /** A namespace's, given its node. */
   public static Retention of(Node namespace) {
     return new Retention(
         number(namespace, RELEASES_MAX, DEFAULT.releasesMax),
@@ -103,13 +102,13 @@ public record Retention(int releasesMax, int days, int deletedDays) {
     return text == null ? otherwise : Integer.parseInt(text);
   }
 
-  // ---- what goes
+  // ---- pruning
 
-  /** The names of the releases that go when another one is made. */
+  /** Returns the names of the releases to prune when a new one is added. */
   List<String> droppedBy(Releases.Action action, int contentBytes, Node history, long nowMillis) {
     int kept = history.children().size() + 1;
     boolean slack = kept <= releasesMax + DROPPED_BY_A_WRITE_MAX;
-    // A deletion is restored from the content that it ends; any other release is a content itself.
+    // A deletion needs the previous content for a restore. Other releases have their own.
     boolean keepsNewest = action == Releases.Action.DELETED;
     return dropped(
         history,
@@ -119,7 +118,7 @@ public record Retention(int releasesMax, int days, int deletedDays) {
         DROPPED_BY_A_WRITE_MAX);
   }
 
-  /** The names of the releases that need not be kept any more, some of them if they are many. */
+  /** Returns the names of up to {@code atMost} releases to prune. */
   List<String> dropped(Node history, long nowMillis, int atMost) {
     return dropped(
         history,
@@ -129,7 +128,7 @@ public record Retention(int releasesMax, int days, int deletedDays) {
         atMost);
   }
 
-  /** Whether the item is deleted, and was so long ago that its history goes as a whole. */
+  /** Returns whether the item was deleted more than {@code deletedDays} ago. */
   boolean isOver(Node history, long nowMillis) {
     Node newest = history.child(history.children().lastKey());
     return newest != null
@@ -142,7 +141,7 @@ public record Retention(int releasesMax, int days, int deletedDays) {
   private static long surplusBytes(Node history, int added) {
     long bytes = added - ConfigLimits.RELEASES_BYTES_MAX;
     if (history.subtreeBytes() + bytes <= 0) {
-      return 0; // the sum with all that is around the contents is known, and small enough
+      return 0; // Within the limit even with node overhead, so skip the exact sum.
     }
     for (Node release : history.children().values()) {
       bytes += release.data().length();
@@ -151,9 +150,9 @@ public record Retention(int releasesMax, int days, int deletedDays) {
   }
 
   /**
-   * A beginning of the history.
+   * Returns the names of the releases to prune, oldest first.
    *
-   * @param first that stays in any case; absent for none
+   * @param first the first release that must be retained, or null
    */
   private List<String> dropped(
       Node history, Surplus surplus, @Nullable String first, long nowMillis, int atMost) {

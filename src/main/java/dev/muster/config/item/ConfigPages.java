@@ -13,28 +13,26 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
 /**
- * The items of a namespace whose names begin with a prefix, in pages. The order is that of the
- * tree: a folder's items follow each other, by segment. A page begins after a name, whether that
- * item still exists or not; so pages that are read while others write miss and repeat no item that
- * was there all the time.
+ * Paginates a namespace's items by name prefix, in depth-first tree order. A page starts after a
+ * name, even if that item was deleted, so concurrent writes never cause an item that exists
+ * throughout to be skipped or repeated.
  */
 public final class ConfigPages {
   private ConfigPages() {}
 
-  /** An item of a page. */
   public record Item(String name, Node node) {}
 
-  /** A page; {@code more} tells whether another follows, which begins after {@code last}. */
+  /** If {@code more} is true, the next page starts after {@code last}. */
   public record Page(List<Item> items, String last, boolean more) {}
 
   /**
-   * Which items make a page, and how large it may be.
+   * The filters and limits of a page.
    *
-   * @param afterName begins with the prefix; {@code ""} for the first page
-   * @param limit how many items at most
-   * @param bytesMax how many bytes their contents may have together; one item always fits
-   * @param wanted what else decides; it sees whether an item has the prefix first
-   * @param work how much may be looked at: a page may end, even empty, before there is enough in it
+   * @param afterName must start with the prefix; {@code ""} for the first page
+   * @param limit the maximum number of items
+   * @param bytesMax the maximum total content size; the first item always fits
+   * @param wanted an additional filter on the items that match the prefix
+   * @param work the scan limit, which can make a page short or even empty
    */
   public record Selection(
       String namespace,
@@ -46,16 +44,16 @@ public final class ConfigPages {
       Work work) {}
 
   /**
-   * A bound of the work for one page.
+   * The scan limit for one page.
    *
-   * @param items how many may be looked at
-   * @param bytes how many bytes their contents may have together; one item is always looked at
+   * @param items the maximum number of items scanned
+   * @param bytes their maximum total content size; the first item is always scanned
    */
   public record Work(int items, long bytes) {
     public static final Work UNBOUNDED = new Work(Integer.MAX_VALUE, Long.MAX_VALUE);
   }
 
-  /** The folder that holds all names with the prefix: what to watch, and whose tag to compare. */
+  /** Returns the folder that holds all names with the prefix, for watches and entity tags. */
   public static Path folder(String namespace, String prefix) {
     int slash = prefix.lastIndexOf('/');
     Path configs = NamespaceNodes.configs(namespace);
@@ -63,9 +61,9 @@ public final class ConfigPages {
   }
 
   /**
-   * A page.
+   * Returns a page without a size or scan limit.
    *
-   * @param afterName begins with the prefix; {@code ""} for the first page
+   * @param afterName must start with the prefix; {@code ""} for the first page
    */
   public static Page page(
       State state, String namespace, String prefix, String afterName, int limit) {
@@ -75,7 +73,6 @@ public final class ConfigPages {
             namespace, prefix, afterName, limit, Long.MAX_VALUE, item -> true, Work.UNBOUNDED));
   }
 
-  /** A page. */
   public static Page page(State state, Selection selection) {
     String prefix = selection.prefix;
     String afterName = selection.afterName;
@@ -105,7 +102,7 @@ public final class ConfigPages {
       this.last = selection.afterName;
     }
 
-    /** Takes an item, if it is wanted; or ends the page before it. */
+    /** Adds the item if it matches, or ends the page before it if a limit is reached. */
     private void meet(Item item) {
       int size = item.node.data().length();
       boolean workIsDone =
@@ -132,10 +129,10 @@ public final class ConfigPages {
     }
 
     /**
-     * Goes through a folder.
+     * Walks a folder recursively.
      *
-     * @param start what the children's names begin with
-     * @param after the rest of the name to begin after; empty to take all
+     * @param start the prefix of the children's names
+     * @param after the remaining segments of the name to start after; empty for all
      */
     void through(Node folder, String name, String start, List<String> after) {
       @Nullable String cursor = after.isEmpty() ? null : after.get(0);

@@ -33,13 +33,13 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * Configuration items: content with a content type, under hierarchical names. The item {@code
- * checkout/application.yaml} of a namespace is the node {@code
- * /config/{namespace}/checkout/application.yaml}, and {@code checkout} a plain folder, unless it is
- * an item itself. Folders are made with the first item in them and deleted with the last.
+ * Configuration items: typed content under hierarchical names. The item {@code
+ * checkout/application.yaml} is the node {@code /config/{namespace}/checkout/application.yaml}, and
+ * {@code checkout} is a plain folder unless it is also an item. Folders are created with their
+ * first item and deleted with their last.
  *
- * <p>They are persistent nodes, not containers: an item may be put where a folder is, and must not
- * perish with the items below it.
+ * <p>Folders are persistent nodes, not containers: an item can be stored at a folder's path, and
+ * must survive the deletion of the items below it.
  */
 @Singleton
 public class Configs {
@@ -57,7 +57,7 @@ public class Configs {
     this(ledger, new Publisher(ledger, secrets, false));
   }
 
-  /** Of a cluster that keeps no secrets. */
+  /** Creates an instance without master keys. */
   public Configs(Ledger ledger) {
     this(ledger, new Secrets(MasterKeys.NONE));
   }
@@ -67,15 +67,15 @@ public class Configs {
     this.publisher = publisher;
   }
 
-  /** The same by way of another ledger, one with fences for example. */
+  /** Returns a copy that writes through another store, such as a fenced one. */
   public Configs over(Ledger other) {
     return new Configs(other, publisher.over(other));
   }
 
   /**
-   * The same for somebody who may reveal the secrets that it is asked to change: parts of them can
-   * be changed, and what is so already stays as it is. Others can only replace them, and are not
-   * told by how that is answered whether they have guessed right.
+   * Returns a copy for a caller with the reveal permission, which can edit parts of a secret and
+   * skips writes that change nothing. Other callers can only replace a secret, and the response
+   * does not disclose whether they guessed its content.
    */
   public Configs revealing() {
     return new Configs(ledger, publisher.revealing());
@@ -83,12 +83,11 @@ public class Configs {
 
   // ---- reading
 
-  /** The item's node; absent if there is none. */
+  /** Returns the item's node, or null if it does not exist or is only a folder. */
   public static @Nullable Node find(State state, String namespace, String item) {
     return asItem(state.tree().find(path(namespace, item)));
   }
 
-  /** Where an item is. */
   public static Path path(String namespace, String item) {
     return NamespaceNodes.item(namespace, item);
   }
@@ -97,10 +96,7 @@ public class Configs {
     return node.attributes().containsKey(CONTENT_TYPE);
   }
 
-  /**
-   * How many items a namespace has, given the node above them. It goes through all of them, unless
-   * that was done since the last one changed.
-   */
+  /** Counts the items below a namespace's config node. Cached until an item changes. */
   public static int count(Node configs) {
     return COUNTS.of(configs);
   }
@@ -117,7 +113,7 @@ public class Configs {
     return node != null && isItem(node) ? node : null;
   }
 
-  /** The revision that last modified an item; 0 if it is not there. */
+  /** Returns the revision that last modified an item, or 0 if it does not exist. */
   public static long revision(State state, Path item) {
     Node node = asItem(state.tree().find(item));
     return node == null ? 0 : node.stat().modifiedRevision();
@@ -127,16 +123,16 @@ public class Configs {
     return item.attributes().getOrDefault(CONTENT_TYPE, "application/octet-stream");
   }
 
-  /** The item's name, from where it is. */
+  /** Returns the name of the item at this path. */
   public static String name(Path path) {
     return String.join("/", path.segments().subList(2, path.depth()));
   }
 
-  /** What an event means to those who know items only. */
+  /** The effect of a tree event on an item. */
   public enum Happening {
     PUT,
     DELETED,
-    /** Something about a folder. */
+    /** Only a folder changed. */
     NOTHING
   }
 
@@ -144,7 +140,7 @@ public class Configs {
     boolean item = isItem(event.node());
     return switch (event.type()) {
       case CREATED, ATTRIBUTES_CHANGED -> item ? Happening.PUT : Happening.NOTHING;
-      // An item that was deleted while others are below it goes on as a folder.
+      // A deleted item that has children becomes a folder.
       case DATA_CHANGED -> item ? Happening.PUT : Happening.DELETED;
       case DELETED -> item ? Happening.DELETED : Happening.NOTHING;
     };
@@ -153,11 +149,11 @@ public class Configs {
   // ---- writing
 
   /**
-   * Why an item could not be published in this state; absent if it can. It may need long: not for
-   * an event loop.
+   * Validates an item and returns the rejection, or null if it is valid. Too slow for an event
+   * loop.
    *
-   * @throws InvalidMetadataException if its metadata, or its content type, is none
-   * @throws IllegalArgumentException saying what is wrong with its name or its size
+   * @throws InvalidMetadataException if its metadata or content type is invalid
+   * @throws IllegalArgumentException if its name or size is invalid
    */
   public Outcome.@Nullable Refused fault(
       State state, String namespace, String item, Content content, ItemMetadata metadata) {
@@ -194,7 +190,7 @@ public class Configs {
         precondition);
   }
 
-  /** Sets an item's content and type; its metadata stays. */
+  /** Sets an item's content and type, preserving its metadata. */
   public CompletableFuture<Outcome> put(
       String namespace,
       String item,
@@ -211,7 +207,7 @@ public class Configs {
         precondition);
   }
 
-  /** Sets an item's content, and of its metadata what is named. */
+  /** Sets an item's content and the given metadata fields. */
   public CompletableFuture<Outcome> put(
       String namespace,
       String item,
@@ -222,7 +218,7 @@ public class Configs {
     return publisher.put(namespace, item, content, metadata, publication, precondition);
   }
 
-  /** Gives an item other metadata, all of it; its content stays. */
+  /** Replaces an item's metadata, preserving its content and its secret flag. */
   public CompletableFuture<Outcome> describe(
       String namespace,
       String item,
@@ -293,10 +289,7 @@ public class Configs {
     return publisher.publish(namespace, item, edit, publication, precondition);
   }
 
-  /**
-   * Publishes an old release again, as a release of its own. An item that was deleted is there
-   * again.
-   */
+  /** Republishes an old release as a new one. This also restores a deleted item. */
   public CompletableFuture<Outcome> rollback(
       String namespace,
       String item,
@@ -307,7 +300,7 @@ public class Configs {
     return publisher.publish(namespace, item, edit, publication, precondition);
   }
 
-  /** Deletes an item, and the folders that hold nothing without it. */
+  /** Deletes an item and any folders that become empty. */
   public CompletableFuture<Outcome> delete(
       String namespace, String item, Publication publication, Precondition precondition) {
     Path path = path(namespace, item);
@@ -345,9 +338,9 @@ public class Configs {
   }
 
   /**
-   * What deletes an item, with a release that tells so.
+   * Appends the guards and changes that delete an item and record that as a release.
    *
-   * @param changes with the deletions before it; those of what is below the item among them
+   * @param changes the transaction so far, including any deletions below the item
    */
   public static void addDeletion(
       State state,
@@ -371,7 +364,7 @@ public class Configs {
         .allMatch(child -> changes.contains(new Change.Delete(path.child(child))));
   }
 
-  /** The folders above that hold nothing but what is deleted. */
+  /** Deletes the ancestor folders that become empty. */
   private static void deleteEmptied(
       State state, Path deleted, List<Guard> guards, List<Change> changes) {
     for (int depth = deleted.depth() - 1; depth > 2; depth--) {

@@ -18,16 +18,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an item holds.
+ * An item's content.
  *
- * @param type the media type that it is kept and delivered with
- * @param isSealed whether the data is what is kept of a secret, rather than what it says
+ * @param type the media type that it is stored and served with
+ * @param isSealed whether the data is a secret's ciphertext
  */
 public record Content(String type, Bytes data, boolean isSealed) {
-  /** Of bytes that nobody has said anything about. */
   public static final String TYPE_DEFAULT = "application/octet-stream";
 
-  /** What a type must be, which is delivered as the header {@code Content-Type}. */
+  /** Describes the valid types, which must be usable as a {@code Content-Type} header. */
   public static final String TYPE_RULE =
       "a media type of at most "
           + ConfigLimits.CONTENT_TYPE_BYTES_MAX
@@ -55,7 +54,7 @@ public record Content(String type, Bytes data, boolean isSealed) {
     this(type, data, false);
   }
 
-  /** Whether a content may be kept with this type; see {@link #TYPE_RULE}. */
+  /** Returns whether the type satisfies {@link #TYPE_RULE}. */
   public static boolean isType(String type) {
     return type.length() <= ConfigLimits.CONTENT_TYPE_BYTES_MAX
         && type.indexOf('*') < 0
@@ -63,9 +62,9 @@ public record Content(String type, Bytes data, boolean isSealed) {
   }
 
   /**
-   * This, if it may be written; what was written once is read whatever the rules are now.
+   * Validates the content for a write. Reads skip this, because the rules may have changed.
    *
-   * @throws InvalidMetadataException if its type is none
+   * @throws InvalidMetadataException if its type is invalid
    * @throws LimitExceededException if it is too large
    */
   public Content checked() {
@@ -84,13 +83,12 @@ public record Content(String type, Bytes data, boolean isSealed) {
         data);
   }
 
-  /** What an item holds. */
   public static Content of(Node item) {
     return new Content(
         Configs.contentType(item), item.data(), ItemMetadata.isSecret(item.attributes()));
   }
 
-  /** The same content as it is kept, or as it is told. */
+  /** Returns a copy with the encrypted or decrypted data. */
   public Content with(Bytes otherData, boolean sealed) {
     return new Content(type, otherData, sealed);
   }

@@ -9,28 +9,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What differs between two contents of an item, or one and nothing.
+ * The difference between two versions of an item's content.
  *
- * @param same whether they are equal, byte by byte and in their content types
- * @param lines absent if one of them is not text
- * @param keys absent if one of them has no properties, or cannot be read as what it says it is
+ * @param same whether their bytes and content types are equal
+ * @param lines null if either is not text
+ * @param keys null if either is unstructured or malformed
  */
 public record ContentDiff(
     boolean same, @Nullable TextDiff lines, @Nullable List<SemanticDiff.KeyChange> keys) {
 
-  /**
-   * Compares; may need many milliseconds for large contents.
-   *
-   * @param before absent for nothing, which is the empty text without a property
-   * @param after absent for nothing
-   */
+  /** Compares two contents, treating null as empty. Large ones can take many milliseconds. */
   public static ContentDiff between(
       String item, @Nullable Content before, @Nullable Content after) {
     boolean same = before == null ? after == null : before.equals(after);
     return new ContentDiff(same, lines(before, after), keys(item, before, after));
   }
 
-  /** Of {@link #between} the lines alone. */
+  /** Like {@link #between}, but computes only the line diff. */
   public static @Nullable TextDiff lines(@Nullable Content before, @Nullable Content after) {
     String old = text(before);
     String now = text(after);

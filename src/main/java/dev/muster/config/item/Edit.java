@@ -12,69 +12,68 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a write makes of an item, seen from one state; asked again of a newer one when somebody else
- * was faster. Has no effects.
+ * Computes an item's next version from a state. It must have no side effects, because it runs again
+ * after a write conflict.
  */
 public interface Edit {
 
   /**
-   * What the item shall become.
+   * Computes the edited item.
    *
-   * @param item absent if there is none
+   * @param item null if it does not exist
    */
   Result of(State state, @Nullable Node item);
 
-  /** How many bytes are to be parsed for it. */
+  /** Returns how many bytes the edit parses. */
   default long parsedBytes(@Nullable Node item) {
     return 0;
   }
 
-  /** Whether something is to be sealed or opened for it. */
+  /** Returns whether the edit needs encryption or decryption. */
   default boolean isOfSecret(State state, @Nullable Node item) {
     return item != null && ItemMetadata.isSecret(item.attributes());
   }
 
-  /** Whether the content that was there is what this one is made of. */
+  /** Returns whether the result depends on the current content. */
   default boolean dependsOnContent() {
     return false;
   }
 
-  /** Whether it ends a rollout of the item; else it has to wait for that. */
+  /** Returns whether the edit ends the item's rollout. An active rollout blocks other edits. */
   default boolean endsRollout() {
     return false;
   }
 
-  /** What has to hold besides what the edit was made from. */
+  /** Returns additional guards for the transaction. */
   default List<Guard> guards() {
     return List.of();
   }
 
-  /** What happens besides, in the same transaction. */
+  /** Returns additional changes for the same transaction. */
   default List<Change> changes() {
     return List.of();
   }
 
-  /** What the rule of the namespace may demand of it. */
+  /** Returns the edit's review status, for the namespace's change rule. */
   default ChangeRule.Backing backing(State state) {
     return ChangeRule.Backing.NONE;
   }
 
-  /** How often it is tried; see {@link Writes}. */
+  /** Returns the maximum number of attempts; see {@link Writes}. */
   default int attemptsMax() {
     return Writes.ATTEMPTS_MAX;
   }
 
-  /** What came of an edit. */
   sealed interface Result {}
 
-  /** It cannot be made. */
+  /** The edit was rejected. */
   record Impossible(Outcome.Refused why) implements Result {}
 
   /**
-   * The item as it shall be.
+   * The item's new version.
    *
-   * @param origin the number of the release that is published again; 0 for none
-   * @param check how much of the content is known to be in order
+   * @param origin the number of the republished release, or 0
+   * @param check the validation that is still needed
    * @param inPlace see {@link Outcome.Written}
    */
   record Edition(
@@ -85,19 +84,19 @@ public interface Edit {
       Check check,
       boolean inPlace)
       implements Result {
-    /** The same with another content, which is this one sealed. */
+    /** Returns a copy with the encrypted content. */
     Edition holding(Content kept) {
       return new Edition(kept, metadata, action, origin, check, inPlace);
     }
   }
 
-  /** What is still to be checked of a content before it is published. */
+  /** The validation that content still needs before it is published. */
   enum Check {
-    /** That it is of its format, and that it satisfies the schemas. */
+    /** Syntax and schemas. */
     ALL,
-    /** That it satisfies the schemas; its syntax was checked. */
+    /** Schemas only; the syntax is already validated. */
     SCHEMAS,
-    /** Nothing: it is what is published already. */
+    /** None; the content is already published. */
     NOTHING
   }
 }

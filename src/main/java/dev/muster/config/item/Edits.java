@@ -16,11 +16,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The ways in which items change. */
+/** Factories for {@link Edit}. */
 public final class Edits {
   private Edits() {}
 
-  /** A whole content, whose syntax was checked. */
+  /** Replaces the content. Its syntax must already be validated. */
   static Edit put(String namespace, String name, Content content, MetadataChange metadata) {
     return new Edit() {
       @Override
@@ -48,7 +48,7 @@ public final class Edits {
     };
   }
 
-  /** The same content, described otherwise. */
+  /** Replaces only the metadata. */
   static Edit describe(String namespace, String name, ItemMetadata metadata) {
     return new Edit() {
       @Override
@@ -66,7 +66,7 @@ public final class Edits {
 
       @Override
       public boolean dependsOnContent() {
-        return true; // its release says that it was so
+        return true; // The release includes a copy of the content.
       }
 
       @Override
@@ -76,7 +76,7 @@ public final class Edits {
     };
   }
 
-  /** An old release again, content and metadata. */
+  /** Restores the content and metadata of an old release. */
   static Edit rollback(String namespace, String name, long number) {
     return new Edit() {
       @Override
@@ -95,7 +95,7 @@ public final class Edits {
                               : "is a deletion and has no content to restore"),
                   number));
         }
-        boolean isSecret = item != null && metadata(item).isSecret(); // and stays so
+        boolean isSecret = item != null && metadata(item).isSecret(); // A secret stays secret.
         return new Edition(
             release.held(),
             release.metadata().secretIf(isSecret || release.metadata().isSecret()),
@@ -107,12 +107,12 @@ public final class Edits {
 
       @Override
       public long parsedBytes(@Nullable Node item) {
-        return Long.MAX_VALUE; // a release that is found only later
+        return Long.MAX_VALUE; // The release's size is not known yet.
       }
     };
   }
 
-  /** What a merge patch makes of the content. */
+  /** Applies a JSON merge patch. */
   static Edit patch(Publisher publisher, String namespace, String name, byte[] patch, int line) {
     return new PartEdit(
         publisher,
@@ -123,7 +123,7 @@ public final class Edits {
         documents -> Optional.of(MergePatch.apply(documents.at(line), patch)));
   }
 
-  /** The content with one property set. */
+  /** Sets one property. */
   public static Edit property(
       Publisher publisher, String namespace, String name, String key, String value, int line) {
     return new PartEdit(
@@ -138,7 +138,7 @@ public final class Edits {
         });
   }
 
-  /** The content without one property. */
+  /** Removes one property. */
   public static Edit removal(
       Publisher publisher, String namespace, String name, String key, int line) {
     return new PartEdit(
@@ -170,10 +170,10 @@ public final class Edits {
   }
 
   /**
-   * A change of a part of the content that is there.
+   * Edits part of the current content.
    *
-   * @param publisher tells what is there
-   * @param change tells the content after it; absent if what it is about is not there
+   * @param publisher reads and decrypts the current content
+   * @param change returns the new content, or empty if the property does not exist
    */
   private record PartEdit(
       Publisher publisher,

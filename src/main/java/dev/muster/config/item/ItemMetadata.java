@@ -14,14 +14,12 @@ import java.util.regex.Pattern;
 import org.pcollections.PSortedMap;
 
 /**
- * What is known of an item beside its content. Kept as attributes of its node and of each of its
- * releases: {@code owner}, {@code description}, {@code label.NAME} for every label, and {@code
- * secret}.
+ * An item's metadata, stored as attributes of its node and of each release: {@code owner}, {@code
+ * description}, {@code label.NAME} for each label, and {@code secret}.
  *
- * @param owner whom to ask; empty for none
+ * @param owner a contact; empty for none
  * @param description may contain line breaks and tabs; empty for none
- * @param labels by name
- * @param isSecret whether its content is kept sealed, and told to those only who may reveal it
+ * @param isSecret whether the content is stored encrypted and requires the reveal permission
  */
 public record ItemMetadata(
     String owner, String description, SortedMap<String, String> labels, boolean isSecret) {
@@ -51,31 +49,31 @@ public record ItemMetadata(
     this(owner, description, labels, false);
   }
 
-  /** Whether the content beside these attributes is sealed. */
+  /** Returns whether a node with these attributes holds encrypted content. */
   public static boolean isSecret(PSortedMap<String, String> attributes) {
     return attributes.containsKey(SECRET);
   }
 
-  /** The attributes of a content, with the mark of those that are sealed. */
+  /** Adds the secret flag if {@code sealed} is true. */
   public static PSortedMap<String, String> with(
       PSortedMap<String, String> attributes, boolean sealed) {
     return sealed ? attributes.plus(SECRET, "true") : attributes;
   }
 
-  /** The attributes of an item whose content is not sealed, whatever they said before. */
+  /** Removes the secret flag. */
   public static PSortedMap<String, String> unsealed(PSortedMap<String, String> attributes) {
     return attributes.minus(SECRET);
   }
 
-  /** The same, secret if that is said. */
+  /** Returns a copy with the secret flag set or cleared. */
   public ItemMetadata secretIf(boolean secret) {
     return secret == isSecret ? this : new ItemMetadata(owner, description, labels, secret);
   }
 
   /**
-   * This, if it may be written; what was written once is read whatever the rules are now.
+   * Validates the metadata for a write. Reads skip this, because the rules may have changed.
    *
-   * @throws InvalidMetadataException naming the field and what would be right
+   * @throws InvalidMetadataException naming the field and its rule
    * @throws LimitExceededException naming the limit
    */
   ItemMetadata checked() {
@@ -108,9 +106,9 @@ public record ItemMetadata(
   }
 
   /**
-   * The name, if a label may have it.
+   * Validates and returns a label name.
    *
-   * @throws InvalidMetadataException otherwise
+   * @throws InvalidMetadataException if it is invalid
    */
   public static String checkLabelName(String name) {
     if (!LABEL_NAME.matcher(name).matches()) {
@@ -119,10 +117,10 @@ public record ItemMetadata(
     return name;
   }
 
-  /** What the attributes of an item, or of a release, say. */
+  /** Reads the metadata from the attributes of an item or release. */
   public static ItemMetadata of(PSortedMap<String, String> attributes) {
     if (attributes.size() == 1) {
-      return NONE; // nothing but the content type: most items
+      return NONE; // Most items have only a content type.
     }
     SortedMap<String, String> labels = new TreeMap<>();
     attributes.forEach(
@@ -138,7 +136,7 @@ public record ItemMetadata(
         isSecret(attributes));
   }
 
-  /** The attributes with what this says; there is nothing of another's metadata in them. */
+  /** Adds this metadata to attributes, which must not contain any metadata yet. */
   public PSortedMap<String, String> in(PSortedMap<String, String> attributes) {
     PSortedMap<String, String> all = attributes;
     if (!owner.isEmpty()) {

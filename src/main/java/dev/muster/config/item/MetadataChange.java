@@ -4,10 +4,9 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a writer wants of an item's metadata; what is absent stays as it is.
+ * A partial metadata update. Null fields are left unchanged.
  *
- * @param labels all of them
- * @param secret whether the content is
+ * @param labels replaces all labels
  */
 public record MetadataChange(
     @Nullable String owner,
@@ -26,7 +25,7 @@ public record MetadataChange(
         metadata.isSecret() ? true : null);
   }
 
-  /** The metadata after the change; as it must be to be written. */
+  /** Applies the update and validates the result. */
   public ItemMetadata applyTo(ItemMetadata before) {
     return new ItemMetadata(
             owner == null ? before.owner() : owner,

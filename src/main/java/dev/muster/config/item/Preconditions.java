@@ -9,7 +9,7 @@ import dev.muster.core.Stat;
 import dev.muster.ledger.Precondition;
 import org.jspecify.annotations.Nullable;
 
-/** What the writes of this package have in common. */
+/** Checks the preconditions of configuration writes, and converts their replies to outcomes. */
 public final class Preconditions {
   private Preconditions() {}
 
@@ -25,20 +25,20 @@ public final class Preconditions {
     return new Outcome.Refused(reason, failed.detail(), failed.actual());
   }
 
-  /** A refusal if what is there is not what the writer demands; absent if it is. */
+  /** Like {@link #unmet}, but returns the rejection as a decision. */
   public static Writes.@Nullable Decision check(
       Precondition precondition, String what, @Nullable Node present) {
     Outcome.Refused unmet = unmet(precondition, what, present);
     return unmet == null ? null : new Writes.Decision.Answer(unmet);
   }
 
-  /** What a reply to a put means; the last change of the transaction is the put itself. */
+  /** Converts the reply to a put, which must be the transaction's last change. Null means retry. */
   public static @Nullable Outcome written(
       Reply reply, Outcome.Effect effect, @Nullable Stat unchangedStat) {
     return written(reply, effect, unchangedStat, true);
   }
 
-  /** As the method above, of a change that kept what it did not name in place, or did not. */
+  /** Also reports whether the edit preserved the rest of the text. */
   static @Nullable Outcome written(
       Reply reply, Outcome.Effect effect, @Nullable Stat unchangedStat, boolean inPlace) {
     if (reply instanceof Reply.Refused refused) {
@@ -55,7 +55,7 @@ public final class Preconditions {
     return new Outcome.Written(effect, done.revision(), stat, Releases.made(done), inPlace);
   }
 
-  /** What a reply to a deletion means. */
+  /** Converts the reply to a deletion. Null means retry. */
   public static @Nullable Outcome deleted(Reply reply) {
     return reply instanceof Reply.Refused refused
         ? Writes.lasting(refused)

@@ -5,12 +5,7 @@ import dev.muster.core.Bytes;
 import dev.muster.core.Limits;
 import dev.muster.core.PlainText;
 
-/**
- * Who changes an item, and why: kept with the release that the change makes.
- *
- * @param author as the client says it; empty if it does not
- * @param message for people; empty for none
- */
+/** The author and message stored with a release. Either may be empty. */
 public record Publication(String author, String message) {
   public static final int AUTHOR_BYTES_MAX = 256;
   public static final int MESSAGE_BYTES_MAX = 2_048;
@@ -22,17 +17,16 @@ public record Publication(String author, String message) {
     Limits.atMost("release.message", Bytes.utf8(message).length(), MESSAGE_BYTES_MAX, "bytes");
   }
 
-  /** This, and what another one says where this one says nothing. */
+  /** Fills empty fields from another publication. */
   public Publication or(Publication other) {
     return new Publication(
         author.isEmpty() ? other.author : author, message.isEmpty() ? other.message : message);
   }
 
   /**
-   * This, if it may be written; what was written once is read whatever the rules are now.
+   * Validates the fields for a write. Reads skip this, because the rules may have changed.
    *
-   * @throws InvalidMetadataException if there are control characters in it, but for line ends in
-   *     the message
+   * @throws InvalidMetadataException for control characters other than line breaks in the message
    */
   public Publication checked() {
     requirePlain("author", author);

@@ -34,11 +34,11 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * The one way by which a content becomes that of an item, whoever publishes it: it is of its
- * format, it satisfies every schema that covers the item, and it makes a release, all in one
- * transaction that does not happen unless what was looked at is still so. What is parsed is parsed
- * off the event loop if it is large, or if a schema is to be applied, which may ask for much. What
- * is secret is sealed here, and nowhere else.
+ * The single path for publishing content. It validates syntax and schemas, then writes the item and
+ * its release in one transaction, guarded against changes to the state that it read.
+ *
+ * <p>Parsing runs off the event loop if the content is large or a schema applies, since schemas can
+ * be expensive. Published secrets are encrypted only here.
  */
 public final class Publisher {
   private final Ledger ledger;
@@ -68,7 +68,6 @@ public final class Publisher {
     return new Publisher(ledger, secrets, true, checks);
   }
 
-  /** What a writer asks for. */
   private record Request(
       String namespace,
       String item,
@@ -77,7 +76,7 @@ public final class Publisher {
       Publication publication,
       Precondition precondition) {}
 
-  /** Publishes a whole content. */
+  /** Replaces an item's whole content. */
   CompletableFuture<Outcome> put(
       String namespace,
       String item,
@@ -85,7 +84,7 @@ public final class Publisher {
       MetadataChange metadata,
       Publication publication,
       Precondition precondition) {
-    content.checked(); // refused before anything else is done
+    content.checked(); // Fail before doing any work.
     metadata.applyTo(ItemMetadata.NONE);
     return ParseExecutor.run(
             ParseExecutor.isLarge(content.data().length()), () -> fault(item, content))
@@ -105,7 +104,7 @@ public final class Publisher {
     return ContentValidator.syntax(item, content);
   }
 
-  /** As {@link Configs#fault}. */
+  /** See {@link Configs#fault}. */
   public Outcome.@Nullable Refused fault(
       State state, String namespace, String item, Content content, ItemMetadata metadata) {
     checkLimits(namespace, item, content, metadata);
@@ -153,7 +152,7 @@ public final class Publisher {
       Publication publication,
       Precondition precondition) {
     Path path = Configs.path(namespace, item);
-    Releases.of(namespace, item); // a name that is too long for its history is refused here
+    Releases.of(namespace, item); // rejects a name that is too long for its history
     Request request = new Request(namespace, item, path, edit, publication, precondition);
     return Writes.run(ledger, edit.attemptsMax(), state -> decide(state, request));
   }
@@ -200,7 +199,7 @@ public final class Publisher {
             ? Releases.wasSecret(state, request.namespace, request.item)
             : ItemMetadata.isSecret(item.attributes());
     if (isSecret && !edition.metadata().isSecret() && !reveals) {
-      // Else whoever may not know it has the next one published in clear.
+      // Otherwise the caller could read the next version in plaintext.
       throw withheld(request.item, "making it a plain item requires the reveal permission");
     }
     PSortedMap<String, String> attributes =
@@ -217,7 +216,7 @@ public final class Publisher {
         : new Writes.Decision.Answer(fault);
   }
 
-  /** Whether an item has this content already, as far as the writer may know. */
+  /** Returns whether the content is unchanged. Decrypts only with the reveal permission. */
   private boolean holds(State state, Request request, Node item, Content content) {
     Content held = Content.of(item);
     if (reveals && held.isSealed() && !content.isSealed()) {
@@ -231,9 +230,9 @@ public final class Publisher {
   }
 
   /**
-   * What an item says, for who changes a part of it.
+   * Returns an item's plaintext for a partial edit.
    *
-   * @throws SecretException if it is a secret that may not be revealed, or cannot be here
+   * @throws SecretException if the caller lacks the reveal permission or decryption fails
    */
   Content read(State state, String namespace, String name, Node item) {
     Content held = Content.of(item);
@@ -252,10 +251,10 @@ public final class Publisher {
   }
 
   /**
-   * A content of a secret as it is to be kept.
+   * Encrypts a secret for storage, unless it is already encrypted.
    *
-   * @param guards gets what must be so when it is written
-   * @param changes gets what must be written before it
+   * @param guards receives the guards that the write needs
+   * @param changes receives the changes that must precede the write
    */
   public Content sealed(
       State state,
@@ -273,8 +272,8 @@ public final class Publisher {
   }
 
   /**
-   * A secret that is published again as it was sealed is not checked: whoever may publish, but not
-   * reveal it, could find out by schemas what is in it.
+   * Skips validation of a republished ciphertext. Otherwise a caller with publish but not reveal
+   * permission could use schemas to probe the secret.
    */
   private Outcome.@Nullable Refused fault(Request request, Edition edition, List<Schema> schemas) {
     if (edition.content().isSealed()) {
@@ -313,11 +312,11 @@ public final class Publisher {
             ? clear.holding(
                 sealed(state, request.namespace, request.item, clear.content(), guards, changes))
             : clear;
-    if (Rollouts.find(state, request.namespace, request.item) != null) { // this ends it
+    if (Rollouts.find(state, request.namespace, request.item) != null) { // Publishing ends it.
       changes.add(new Change.DeleteSubtree(Rollouts.of(request.namespace, request.item)));
     }
     changes.addAll(request.edit.changes());
-    if (!request.edit.endsRollout()) { // which has its room
+    if (!request.edit.endsRollout()) { // A rollout has already passed the quota check.
       Outcome.@Nullable Refused full =
           Quota.demandRoom(state, request.namespace, item == null, guards);
       if (full != null) {
@@ -336,7 +335,7 @@ public final class Publisher {
         request.edit.backing(state));
   }
 
-  /** What makes an item an edition that was checked, and a release of it. */
+  /** Appends the changes that write a validated edition and its release. */
   public static void add(
       State state,
       Path path,
@@ -351,7 +350,7 @@ public final class Publisher {
             : new Change.Put(path, edition.content().data(), attributes));
   }
 
-  /** What must still be so for the edition to be right. */
+  /** Returns the guards on the state that the edition depends on. */
   private static List<Guard> guards(
       State state, Request request, Edition edition, @Nullable Node node, @Nullable Node item) {
     List<Guard> guards = new ArrayList<>(request.edit.guards());
@@ -367,8 +366,8 @@ public final class Publisher {
     } else if (item == null || demanding || request.edit.dependsOnContent()) {
       guards.add(new Guard.Modified(request.path, node.stat().modifiedRevision()));
     } else {
-      // A whole content does not depend on the one before, and its writers do not hinder each
-      // other; but what it keeps of the attributes must not have changed meanwhile.
+      // Full replacements ignore the previous content, so concurrent ones need not conflict.
+      // Only the attributes that they carry over must be unchanged.
       guards.add(new Guard.Created(request.path, node.stat().createdRevision()));
       guards.add(new Guard.AttributesVersion(request.path, node.stat().attributesVersion()));
     }

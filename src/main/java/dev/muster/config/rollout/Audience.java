@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
 /**
- * Who is given a content before all others are: whoever is named, by the client's name or by its
- * address, and a share of those whom a selector picks by their labels. Immutable.
+ * The clients that receive a canary: those listed by name or address, plus a percentage of those
+ * whose labels match a selector. Immutable.
  *
- * @param percent of those picked, 0 to 100
+ * @param percent the percentage of matching clients, 0 to 100
  */
 public record Audience(
     int percent, Selector where, SortedSet<String> clients, List<AddressRange> addresses) {
@@ -52,20 +52,19 @@ public record Audience(
     return addresses.stream().map(AddressRange::toString).collect(Collectors.joining(","));
   }
 
-  /** With another share. */
   public Audience with(int newPercent) {
     return new Audience(newPercent, where, clients, addresses);
   }
 
   /**
-   * Somebody who asks for an item.
+   * A client that reads an item.
    *
-   * @param client the name that it gives itself, the same after each start; absent for none
-   * @param address in numbers, or empty if it has none
-   * @param labels that it says of itself
+   * @param client its self-reported name, stable across restarts; null if it sends none
+   * @param address its IP address, or empty if it has none
+   * @param labels its self-reported labels
    */
   public record Recipient(@Nullable String client, String address, Map<String, String> labels) {
-    /** Nothing is known of. */
+    /** A client without a name, address or labels. */
     public static final Recipient ANYBODY = new Recipient(null, "", Map.of());
 
     /** Returns whether it sends a name or labels, unlike an operator's browser or script. */
@@ -74,33 +73,29 @@ public record Audience(
     }
   }
 
-  /**
-   * Whether somebody is one of them.
-   *
-   * @param why for people
-   */
+  /** Whether a client is targeted, with a human-readable reason. */
   public record Verdict(boolean isIn, String why) {}
 
   /**
-   * Judges.
+   * Decides whether a client is targeted.
    *
-   * @param seed of the rollout: a client has another place in each, and keeps it in that
+   * @param seed makes a client's bucket stable within a rollout, but vary between rollouts
    */
-  public Verdict judge(Recipient asker, long seed) {
-    String client = asker.client;
+  public Verdict judge(Recipient recipient, long seed) {
+    String client = recipient.client;
     if (client != null && clients.contains(client)) {
       return new Verdict(true, "The client is targeted by name.");
     }
     for (AddressRange range : addresses) {
-      if (contains(range, asker.address)) {
+      if (contains(range, recipient.address)) {
         return new Verdict(
-            true, "The client's address " + asker.address + " is in the range " + range + ".");
+            true, "The client's address " + recipient.address + " is in the range " + range + ".");
       }
     }
     if (percent == 0) {
       return new Verdict(false, "The client is not targeted by name or address.");
     }
-    if (!where.matches(Labels.of(asker.labels))) {
+    if (!where.matches(Labels.of(recipient.labels))) {
       return new Verdict(false, "The client's labels do not match the selector '" + where + "'.");
     }
     if (percent == ALL) {
@@ -125,7 +120,10 @@ public record Audience(
     }
   }
 
-  /** From 0 to 99: a larger share has all those of a smaller one, whoever asks whichever node. */
+  /**
+   * Returns the client's bucket, 0 to 99. It is the same on every node, and raising the percentage
+   * only adds clients.
+   */
   private static int place(String client, long seed) {
     try {
       byte[] hash =

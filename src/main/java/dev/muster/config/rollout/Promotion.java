@@ -17,19 +17,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has an item hold the content of its rollout.
+ * Publishes a rollout's content as the item's.
  *
- * @param precondition of the rollout
- * @param last absent if somebody asks for it
+ * @param precondition applies to the rollout
+ * @param last null for a manual promotion
  */
 record Promotion(String namespace, String item, Precondition precondition, @Nullable LastStep last)
     implements Edit {
 
   /**
-   * What a rollout does by itself in the end: if it cannot, this is not tried again.
-   *
-   * @param guards what has to hold besides
-   * @param changes what happens besides
+   * An automatic promotion, which gets a single attempt. The guards and changes are added to its
+   * transaction.
    */
   record LastStep(RolloutPlan plan, List<Guard> guards, List<Change> changes) {}
 
@@ -53,7 +51,7 @@ record Promotion(String namespace, String item, Precondition precondition, @Null
 
   @Override
   public boolean dependsOnContent() {
-    return true; // it keeps its metadata
+    return true; // The item's metadata is carried over.
   }
 
   @Override

@@ -10,13 +10,13 @@ import dev.muster.core.Node;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A new content of an item that some clients are given first, under way. Immutable.
+ * A canary rollout in progress. Immutable.
  *
- * @param node says who is given it, and how that goes on
- * @param content as an item has it
+ * @param node stores the plan
+ * @param content stores the canary, in the same form as an item's node
  */
 public record Rollout(String item, RolloutPlan plan, Node node, Node content) {
-  /** Very many ask for the same ones when they have changed. */
+  /** Caches parsed plans, because many clients evaluate the same one after a change. */
   private static final Counts<RolloutPlan> PLANS =
       new Counts<>(ConfigLimits.PLANS_KEPT_MAX, node -> RolloutPlan.of(node.attributes()));
 
@@ -24,30 +24,30 @@ public record Rollout(String item, RolloutPlan plan, Node node, Node content) {
     return new Rollout(item, PLANS.of(node), node, content);
   }
 
-  /** Whether somebody is given the new content. */
-  public Audience.Verdict judge(Recipient asker) {
+  /** Decides whether a client receives the canary. */
+  public Audience.Verdict judge(Recipient recipient) {
     return plan.pace() == Pace.HALTED
         ? new Audience.Verdict(false, "the rollout is halted")
-        : plan.audience().judge(asker, node.stat().createdRevision());
+        : plan.audience().judge(recipient, node.stat().createdRevision());
   }
 
-  /** Who began it, and why. */
+  /** Returns the canary's author and message. */
   public Publication publication() {
     return Releases.publication(content);
   }
 
-  /** The revision that its clients have. */
+  /** Returns the revision of the canary content. */
   public long revision() {
     return content.stat().modifiedRevision();
   }
 
-  /** The next share; absent if nothing follows by itself: whoever sets it to nobody means that. */
+  /** Returns the next automatic percentage, or null. A rollout set to 0 percent stays there. */
   public @Nullable Integer next() {
     int percent = plan.audience().percent();
     return plan.pace() == Pace.RUNNING && percent > 0 ? plan.steps().after(percent) : null;
   }
 
-  /** When the next share is due, if there is one. */
+  /** Returns when the next step is due, if there is one. */
   public long dueMillis() {
     return node.stat().modifiedMillis() + plan.steps().waitMillis(plan.audience().percent());
   }

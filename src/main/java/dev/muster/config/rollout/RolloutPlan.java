@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
 /**
- * Who is given a new content, and how that goes on by itself. Immutable.
+ * A rollout's audience and schedule. Immutable.
  *
- * @param failuresMax how many clients may say that they could not apply it; one more halts it
- * @param why it does not run, for people; empty for nothing to say
- * @param approvals of the {@code ChangeRequest} that began it: they are of all its steps
+ * @param failuresMax how many clients may report a failure; one more halts the rollout
+ * @param why the human-readable reason for a pause or halt; may be empty
+ * @param approvals those of the {@code ChangeRequest} that started it, valid for all its steps
  */
 public record RolloutPlan(
     Audience audience, RolloutSteps steps, int failuresMax, Pace pace, String why, int approvals) {
@@ -25,12 +25,11 @@ public record RolloutPlan(
   private static final String WHY = "why";
   private static final String APPROVALS = "approvals";
 
-  /** How it goes. */
   public enum Pace {
     RUNNING,
-    /** Those who are given the new content keep it; no step follows. */
+    /** Targeted clients still receive the canary, but the rollout does not advance. */
     PAUSED,
-    /** Nobody is given the new content. */
+    /** No client receives the canary. */
     HALTED;
 
     public String text() {
@@ -43,12 +42,12 @@ public record RolloutPlan(
         "rollout.failures", failuresMax, 0, ConfigLimits.ROLLOUT_FAILURES_MAX, "clients");
   }
 
-  /** One that begins. */
+  /** Creates a running plan. */
   public static RolloutPlan of(Audience audience, RolloutSteps steps, int failuresMax) {
     return new RolloutPlan(audience, steps, failuresMax, Pace.RUNNING, "", 0);
   }
 
-  /** One that begins with the first of its steps. */
+  /** Creates a running plan at its first step. */
   public static RolloutPlan of(RolloutSteps steps, Selector where, int failuresMax) {
     Integer first = steps.after(0);
     Audience audience =
@@ -60,11 +59,7 @@ public record RolloutPlan(
     return new RolloutPlan(other, steps, failuresMax, pace, why, approvals);
   }
 
-  /**
-   * With another pace.
-   *
-   * @param reason is shortened
-   */
+  /** Returns a copy with another pace. A long reason is truncated. */
   public RolloutPlan at(Pace other, String reason) {
     String shortened = Deliveries.shortened(reason, ConfigLimits.ROLLOUT_WHY_CHARS_MAX);
     return new RolloutPlan(audience, steps, failuresMax, other, shortened, approvals);
@@ -74,7 +69,7 @@ public record RolloutPlan(
     return new RolloutPlan(audience, steps, failuresMax, pace, why, count);
   }
 
-  /** This in place of another one: nobody has approved other clients or other steps. */
+  /** Carries over approvals only if the audience, steps and failure limit are unchanged. */
   RolloutPlan insteadOf(RolloutPlan before) {
     boolean isSame =
         audience.equals(before.audience)
@@ -83,7 +78,7 @@ public record RolloutPlan(
     return approvedBy(isSame ? before.approvals : 0);
   }
 
-  /** Whether it only stops another one where that is. */
+  /** Returns whether this plan only pauses the previous one. */
   public boolean isPauseOf(RolloutPlan before) {
     return pace == Pace.PAUSED
         && before.pace != Pace.HALTED
@@ -93,7 +88,7 @@ public record RolloutPlan(
         && approvals <= before.approvals;
   }
 
-  /** The plan that there is among attributes; absent if there is none. */
+  /** Reads a plan from attributes, or returns null if they have none. */
   public static @Nullable RolloutPlan find(PSortedMap<String, String> attributes) {
     return attributes.containsKey(STEPS) ? of(attributes) : null;
   }

@@ -31,10 +31,9 @@ import java.util.function.LongSupplier;
 import org.pcollections.TreePMap;
 
 /**
- * Has rollouts go on by themselves: to the next share when its time has come, to all in the end,
- * and to nobody as soon as more clients than allowed say that they could not apply the new content.
- * Each step happens once, and only if nobody has changed the rollout meanwhile. Times are told by
- * the clocks of the nodes: that of whoever wrote, and that of the leader.
+ * A leader task that advances rollouts on schedule, promotes them at 100 percent, and halts them
+ * when too many clients report failures. Each step is applied once, and only if the rollout has not
+ * changed meanwhile. Timing compares the writing node's clock with the leader's.
  */
 public final class RolloutProgress implements Duty {
   static final int COMMANDS_UNDER_WAY_MAX = 64;
@@ -44,20 +43,20 @@ public final class RolloutProgress implements Duty {
   private final LongSupplier clockMillis;
   private final Consumer<Attempt> journal;
 
-  /** Guarded by this: answers come on other threads. */
+  /** Guarded by this, because replies arrive on other threads. */
   private final Set<Path> underWay = new HashSet<>();
 
   private Tenure tenure = new Tenure(0);
 
-  /** When all were looked at, and nothing was to be done. */
+  /** The revision of the last scan; -1 forces another. */
   private long seenRevision;
 
-  /** When something is to be done even if nobody writes. */
+  /** When the next step is due, even without a write. */
   private long dueMillis;
 
   /**
    * @param clockMillis the clock that entries are stamped with
-   * @param journal is told of a step that the tree has no room to tell of
+   * @param journal receives the audit events that do not fit in the data budget
    */
   public RolloutProgress(Ledger ledger, LongSupplier clockMillis, Consumer<Attempt> journal) {
     this.ledger = ledger;
@@ -108,12 +107,12 @@ public final class RolloutProgress implements Duty {
       return;
     }
     if (underWay.size() >= COMMANDS_UNDER_WAY_MAX) {
-      seenRevision = -1; // the next tick goes on
+      seenRevision = -1; // Continue on the next tick.
       return;
     }
     List<Deliveries.DeliveryRecord> failures =
         Deliveries.of(state, namespace, rollout.item(), rollout.revision()).stream()
-            .filter(word -> word.result() == Deliveries.Result.FAILED)
+            .filter(record -> record.result() == Deliveries.Result.FAILED)
             .toList();
     Integer next = rollout.next();
     Outcome.Refused forbidden =
@@ -166,7 +165,7 @@ public final class RolloutProgress implements Duty {
         Rollouts.of(namespace, rollout.item()), plan.in(TreePMap.empty()));
   }
 
-  /** It has to happen, though there is no room to say why. */
+  /** Applies a step when the data budget is full, and writes its audit event to the journal. */
   private CompletableFuture<Reply> changeOverBudget(List<Guard> guards, Change set, Act act) {
     return ledger
         .submit(new Command.Transact(guards, List.of(set)))
@@ -179,7 +178,7 @@ public final class RolloutProgress implements Duty {
             });
   }
 
-  /** What cannot be published waits for somebody, with the reason. */
+  /** Promotes the rollout, or pauses it with the reason if the promotion is rejected. */
   private CompletableFuture<?> promote(Guard fence, String namespace, Rollout rollout) {
     Act act = act(namespace, rollout, "promote", Map.of());
     return rollouts
@@ -213,7 +212,7 @@ public final class RolloutProgress implements Duty {
     return facts;
   }
 
-  /** For the audit trail: nobody asks for these steps. */
+  /** Returns the audit event for an automatic step, which has no caller. */
   private static Act act(
       String namespace, Rollout rollout, String deed, Map<String, String> facts) {
     String subject = "namespaces/" + namespace + "/rollouts/" + rollout.item();
@@ -226,7 +225,7 @@ public final class RolloutProgress implements Duty {
     var unused = command.whenComplete((done, failed) -> settled(proposedIn, path));
   }
 
-  /** Done, refused or given up: it is looked at again. */
+  /** Forces another scan after a command completes, whatever its outcome. */
   private synchronized void settled(Tenure proposedIn, Path path) {
     if (proposedIn.equals(tenure)) {
       underWay.remove(path);

@@ -10,14 +10,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * By which shares a rollout grows, and how long each of them lasts: {@code 5:10m,25:1h,100}.
- * Immutable.
- */
+/** A rollout's percentages and their durations, such as {@code 5:10m,25:1h,100}. Immutable. */
 public record RolloutSteps(List<Step> steps) {
   public static final RolloutSteps NONE = new RolloutSteps(List.of());
 
-  /** With this share, the content is published for all. */
+  /** The percentage at which the rollout is promoted. */
   static final int PUBLISHED = 100;
 
   private static final Pattern STEP = Pattern.compile("(\\d{1,3})(?::(\\d{1,9})([smhd]))?");
@@ -31,9 +28,9 @@ public record RolloutSteps(List<Step> steps) {
   }
 
   /**
-   * One share.
+   * A percentage and its duration.
    *
-   * @param waitMillis until the next one; 0 for the last
+   * @param waitMillis the time until the next step; 0 for the last
    */
   public record Step(int percent, long waitMillis) {
     @Override
@@ -54,9 +51,9 @@ public record RolloutSteps(List<Step> steps) {
   }
 
   /**
-   * Reads steps.
+   * Parses a comma-separated list of steps.
    *
-   * @throws IllegalArgumentException saying what is wrong
+   * @throws IllegalArgumentException if it is invalid
    */
   public static RolloutSteps parse(String text) {
     List<Step> steps = new ArrayList<>();
@@ -110,12 +107,12 @@ public record RolloutSteps(List<Step> steps) {
     return new Step(percent, waitMillis);
   }
 
-  /** Whether the content is published in the end. */
+  /** Returns whether the last step promotes the rollout. */
   public boolean endsWithAll() {
     return !steps.isEmpty() && steps.get(steps.size() - 1).percent == PUBLISHED;
   }
 
-  /** The share that comes after another; absent if that was the last. */
+  /** Returns the next higher percentage, or null if there is none. */
   public @Nullable Integer after(int percent) {
     for (Step step : steps) {
       if (step.percent > percent) {
@@ -125,7 +122,7 @@ public record RolloutSteps(List<Step> steps) {
     return null;
   }
 
-  /** How long a share lasts: as long as the step that it has reached, or else the first. */
+  /** Returns the duration of the highest step reached at this percentage, or else of the first. */
   long waitMillis(int percent) {
     long waitMillis = steps.isEmpty() ? 0 : steps.get(0).waitMillis;
     for (Step step : steps) {

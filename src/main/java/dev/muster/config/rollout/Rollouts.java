@@ -45,17 +45,15 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * New contents of items that some clients are given first. That of an item is beside it: {@code
- * /muster/rollouts/{namespace}/{item}}, the item's name one segment there, says who is given it,
- * and has a child with the content. It ends by being published for all, or by being dropped; until
- * then nothing else is published of the item.
+ * Canary rollouts, which serve an item's new content to some clients first. The plan is stored at
+ * {@code /muster/rollouts/{namespace}/{item}}, with the item name encoded as one segment, and the
+ * content in a child node. The item cannot be published until the rollout is promoted, aborted or
+ * halted.
  *
- * <p>The item itself stays as it is, and so do those who are not given the new content: each
- * content has a revision of its own.
+ * <p>The canary has its own revision, so the item and its other clients are unaffected.
  */
 @Singleton
 public class Rollouts {
-  /** Where the rollouts of all namespaces are. */
   public static final Path ALL = Path.of("/muster/rollouts");
 
   private static final String CONTENT = "content";
@@ -68,7 +66,7 @@ public class Rollouts {
     this(ledger, new Publisher(ledger, secrets, false));
   }
 
-  /** Of a cluster that keeps no secrets. */
+  /** Creates an instance without master keys. */
   public Rollouts(Ledger ledger) {
     this(ledger, new Secrets(MasterKeys.NONE));
   }
@@ -78,28 +76,26 @@ public class Rollouts {
     this.publisher = publisher;
   }
 
-  /** The same by way of another ledger, one with fences for example. */
+  /** Returns a copy that writes through another store, such as a fenced one. */
   public Rollouts over(Ledger other) {
     return new Rollouts(other, publisher.over(other));
   }
 
-  /** The revision of the new content that some clients are given of an item; 0 if none are. */
+  /** Returns the revision of an item's canary, or 0 if there is none or it is halted. */
   public static long revision(State state, Path item) {
     Rollout rollout = find(state, item.segment(1), Configs.name(item));
     return rollout == null || rollout.plan().pace() == Pace.HALTED ? 0 : rollout.revision();
   }
 
-  /** Some of a listing, by names as they are in paths. */
+  /** A page of rollouts, sorted by encoded item name. */
   public record Page(List<Rollout> rollouts, boolean more) {}
 
   // ---- reading
 
-  /** Where the rollouts of a namespace are. */
   public static Path of(String namespace) {
     return ALL.child(namespace);
   }
 
-  /** Where that of an item is. */
   public static Path of(String namespace, String item) {
     return of(namespace).child(Segments.of(item));
   }
@@ -116,12 +112,11 @@ public class Rollouts {
     return rollout.depth() > depth ? Segments.name(rollout.segment(depth)) : "";
   }
 
-  /** Whether a path is that of a rollout, or of several. */
+  /** Returns whether the path is at or below {@link #ALL}. */
   public static boolean isAt(Path path) {
     return path.isAtOrUnder(ALL);
   }
 
-  /** The rollout of an item; absent if there is none. */
   public static @Nullable Rollout find(State state, String namespace, String item) {
     return find(state.tree().find(of(namespace)), item);
   }
@@ -132,13 +127,13 @@ public class Rollouts {
     return node == null ? null : read(name, node);
   }
 
-  /** What the node of that name says, below that of its namespace; absent if it is no rollout. */
+  /** Decodes a child of a namespace's rollouts node, or returns null if it has no content. */
   public static @Nullable Rollout read(String name, Node node) {
     Node content = node.child(CONTENT);
     return content == null ? null : Rollout.of(Segments.name(name), node, content);
   }
 
-  /** Up to {@code limit} rollouts after that of an item; {@code ""} for the first ones. */
+  /** Returns up to {@code limit} rollouts after an item; pass {@code ""} for the first page. */
   public static Page page(State state, String namespace, String afterItem, int limit) {
     Node all = state.tree().find(of(namespace));
     List<Rollout> found = new ArrayList<>();
@@ -157,29 +152,29 @@ public class Rollouts {
     return new Page(found, false);
   }
 
-  /** What an item is for somebody: itself, or the new content. */
+  /** Returns the node to serve to a client: the canary if it is targeted, or else the item. */
   public static Node select(
-      State state, String namespace, String name, Node item, Recipient asker) {
-    return select(state.tree().find(of(namespace)), name, item, asker);
+      State state, String namespace, String name, Node item, Recipient recipient) {
+    return select(state.tree().find(of(namespace)), name, item, recipient);
   }
 
   /**
-   * As the method above.
+   * Selects the canary or the item without looking up the namespace again.
    *
-   * @param all the node at {@link #of(String)}; absent if there is none
+   * @param all the node at {@link #of(String)}, or null if it does not exist
    */
-  public static Node select(@Nullable Node all, String name, Node item, Recipient asker) {
+  public static Node select(@Nullable Node all, String name, Node item, Recipient recipient) {
     Rollout rollout = find(all, name);
-    return rollout != null && rollout.judge(asker).isIn() ? rollout.content() : item;
+    return rollout != null && rollout.judge(recipient).isIn() ? rollout.content() : item;
   }
 
   // ---- writing
 
   /**
-   * Begins a rollout of an item that exists, or gives the one under way another content.
+   * Starts a rollout of an existing item, or replaces the one in progress.
    *
-   * @param base the revision that the item must have, as the content was made from it; 0 for any
-   * @param precondition of the rollout
+   * @param base the item revision that the content is based on, which must be current; 0 for any
+   * @param precondition applies to the rollout
    */
   public CompletableFuture<Outcome> put(
       String namespace,
@@ -209,7 +204,7 @@ public class Rollouts {
                 }));
   }
 
-  /** That there is no such item, or not even its namespace. */
+  /** Returns the rejection for a missing item or namespace. */
   public static Outcome.Refused unknown(State state, String namespace, String item) {
     return NamespaceNodes.exists(state, namespace)
         ? Edits.unknown(namespace, item).why()
@@ -267,7 +262,10 @@ public class Rollouts {
         new Command.Transact(guards, changes), reply -> Preconditions.written(reply, effect, null));
   }
 
-  /** What gives clients a content that was checked, and is sealed if the item is secret. */
+  /**
+   * Appends the changes that store a rollout. The content must already be validated and, for a
+   * secret item, encrypted.
+   */
   public static void add(
       String namespace,
       String item,
@@ -287,7 +285,7 @@ public class Rollouts {
             ItemMetadata.with(attributes, content.isSealed())));
   }
 
-  /** Gives the new content to others, to more of them mostly, or has it go on otherwise. */
+  /** Updates a rollout's plan, for example to raise its percentage or pause it. */
   public CompletableFuture<Outcome> change(
       String namespace, String item, UnaryOperator<RolloutPlan> change, Precondition precondition) {
     Path path = of(namespace, item);
@@ -299,7 +297,7 @@ public class Rollouts {
           RolloutPlan plan = change.apply(rollout.plan()).insteadOf(rollout.plan());
           List<Change> changes = new ArrayList<>();
           if (rollout.plan().pace() == Pace.HALTED && plan.pace() != Pace.HALTED) {
-            // Under another revision: what clients said of the former one would halt it at once.
+            // Use a new revision, or the earlier failure reports would halt it again.
             Node content = rollout.content();
             changes.add(new Change.Put(path.child(CONTENT), content.data(), content.attributes()));
           }
@@ -312,10 +310,10 @@ public class Rollouts {
   }
 
   /**
-   * Publishes the new content for all: the one that there is now, not one that comes in between.
+   * Publishes the current canary to all clients. Fails if it is replaced concurrently.
    *
-   * @param publication where it says nothing, what the rollout began with is kept in the history
-   * @param precondition of the rollout
+   * @param publication empty fields default to the rollout's author and message
+   * @param precondition applies to the rollout
    */
   public CompletableFuture<Outcome> promote(
       String namespace, String item, Publication publication, Precondition precondition) {
@@ -330,9 +328,9 @@ public class Rollouts {
   }
 
   /**
-   * The same by itself: only while nobody has changed the rollout, and the fence holds.
+   * Promotes automatically, provided that the rollout is unchanged and the fence holds.
    *
-   * @param changes what happens besides
+   * @param changes additional changes for the same transaction
    */
   CompletableFuture<Outcome> promote(
       String namespace, Rollout rollout, Guard fence, List<Change> changes) {
@@ -347,7 +345,7 @@ public class Rollouts {
     return publisher.publish(namespace, rollout.item(), edit, rollout.publication(), none);
   }
 
-  /** Drops the new content: all are given what the item holds. */
+  /** Aborts the rollout, so that all clients receive the published content. */
   public CompletableFuture<Outcome> drop(String namespace, String item, Precondition precondition) {
     return change(
         namespace,
@@ -386,37 +384,40 @@ public class Rollouts {
         precondition, "the rollout of '" + item + "'", rollout == null ? null : rollout.node());
   }
 
-  // ---- for who publishes
+  // ---- for publishers
 
   static Outcome.Refused none(String item) {
     return new Outcome.Refused(
         Outcome.Reason.UNKNOWN_ROLLOUT, "Item '" + item + "' has no rollout in progress.");
   }
 
-  /** Why nothing else is published of an item; absent if it can be, and ends a halted rollout. */
+  /**
+   * Returns a rejection if a rollout blocks writes to the item, or else null. A halted rollout does
+   * not block: the write ends it.
+   */
   public static Outcome.@Nullable Refused inTheWay(State state, String namespace, String item) {
     Rollout rollout = find(state, namespace, item);
     return rollout == null
             || rollout.plan().pace() == Pace.HALTED
-            || Configs.find(state, namespace, item) == null // deleted by a node that knew of none
+            || Configs.find(state, namespace, item) == null // Deleted by a node unaware of it.
         ? null
         : new Outcome.Refused(
             Outcome.Reason.ROLLOUT_UNDER_WAY,
             "A rollout of '" + item + "' is in progress. Promote or abort it first.");
   }
 
-  /** Why an item cannot be published or deleted now, for people; absent if it can be. */
+  /** Like {@link #inTheWay}, but returns only the message. */
   public static @Nullable String why(State state, String namespace, String item) {
     Outcome.Refused underWay = inTheWay(state, namespace, item);
     return underWay == null ? null : underWay.detail();
   }
 
-  /** That nobody has changed a rollout since. */
+  /** Returns a guard that the rollout has not changed since it was read. */
   public static Guard unchanged(String namespace, String item, Rollout rollout) {
     return new Guard.Unchanged(of(namespace, item), rollout.node().stat().subtreeRevision());
   }
 
-  /** What ends a halted rollout, if there is one, and only while none begins. */
+  /** Appends the deletion of a halted rollout, if any, and a guard that none starts or resumes. */
   public static void addEnd(
       State state, String namespace, String item, List<Guard> guards, List<Change> changes) {
     Path path = of(namespace, item);

@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Whether contents may be published: what is wrong with their syntax, and by which schemas. */
+/** Validates content against its format's syntax and the schemas that cover it. */
 public final class ContentValidator {
-  /** A content that is parsed once, whatever the number of schemas that cover it. */
+  /** Parses the content once for all schemas. */
   private static final class Reading {
     private final String item;
     private final Content content;
@@ -89,7 +89,7 @@ public final class ContentValidator {
 
   // ---- schemas
 
-  /** Why the content violates a schema that covers it; absent if it satisfies all. */
+  /** Returns the schema violations as a rejection, or null if there are none. */
   public Outcome.@Nullable Refused schemas(String item, List<Schema> covering, Content content) {
     List<Violation> violations = new ArrayList<>();
     Reading reading = new Reading(item, content);
@@ -113,7 +113,7 @@ public final class ContentValidator {
             violations.subList(0, Math.min(violations.size(), ConfigLimits.VIOLATIONS_MAX))));
   }
 
-  /** Where a content violates a schema, in the order of its lines. */
+  /** Returns the violations of one schema, in line order. */
   static List<Violation> violations(
       String item, Schema schema, SchemaCheck check, Content content) {
     return violations(schema, check, new Reading(item, content));

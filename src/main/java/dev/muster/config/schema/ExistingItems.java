@@ -23,12 +23,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The items that a new schema covers. Looked through once for each attempt to write it; a content
- * that was found to be in order is not checked again, so that a namespace in which much is
- * published gets its schema all the same. For one thread at a time.
+ * Validates existing items against a new schema on each attempt to write it. Valid contents are
+ * cached across attempts, so that the write can succeed in a busy namespace. Not thread-safe.
  */
 final class ExistingItems {
-  /** An item and the first place where it violates the schema. */
+  /** An item's first violation. */
   record ItemViolation(String item, String pointer, int line, String message) {}
 
   private final String target;
@@ -37,7 +36,7 @@ final class ExistingItems {
   private final boolean mayViolate;
   private final Path path;
 
-  /** Contents that satisfy the schema, with the type that they do so as. */
+  /** Valid contents, with the format that they were validated as. */
   private final IdentityHashMap<Bytes, Format> satisfying = new IdentityHashMap<>();
 
   private final List<ItemViolation> violations = new ArrayList<>();
@@ -58,7 +57,7 @@ final class ExistingItems {
     return target;
   }
 
-  /** Why the schema cannot be; absent if what it covers satisfies it, or may violate it. */
+  /** Returns a rejection, or null if all items are valid or violations are allowed. */
   Outcome.@Nullable Refused check(State state) {
     Node node = state.tree().find(path);
     if (mayViolate || node == null) {
@@ -103,7 +102,7 @@ final class ExistingItems {
     }
     Content content = Content.of(node);
     if (content.isSealed()) {
-      return; // must satisfy it when it is published next: until then nobody is told how it does
+      return; // Violations could leak the secret, so it is validated on its next publish.
     }
     items++;
     bytes += content.data().length();
@@ -128,7 +127,7 @@ final class ExistingItems {
     }
   }
 
-  /** Holds as long as nothing else is covered than was looked at. */
+  /** Returns a guard that the validated items are unchanged; empty if violations are allowed. */
   Optional<Guard> unchanged(State state) {
     if (mayViolate) {
       return Optional.empty();

@@ -35,17 +35,16 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * JSON Schemas that items must satisfy to be published. Each has a target: an item, or a prefix of
- * whole segments ({@code checkout} covers {@code checkout/app.yaml}, neither {@code checkout} nor
- * {@code checkouts/x}). It is the node {@code /muster/schemas/{namespace}/{target}}, the target one
- * segment there. An item must satisfy all schemas that cover it.
+ * JSON Schemas that items must satisfy to be published. Each targets an item or a prefix of whole
+ * segments: the prefix {@code checkout} covers {@code checkout/app.yaml}, but not {@code checkout}
+ * or {@code checkouts/x}. A schema is stored at {@code /muster/schemas/{namespace}/{target}}, with
+ * the target encoded as one segment. An item must satisfy all schemas that cover it.
  */
 @Singleton
 public class Schemas {
   private static final Path ALL = Path.of("/muster/schemas");
   private static final String SCOPE = "scope";
 
-  /** What a target names. */
   public enum Scope {
     ITEM,
     PREFIX;
@@ -58,7 +57,7 @@ public class Schemas {
   /** A schema in a namespace; its text is the node's data. */
   public record Schema(String target, Scope scope, Node node) {}
 
-  /** Some of a listing, by targets as they are in paths. */
+  /** A page of schemas, sorted by encoded target. */
   public record Page(List<Schema> schemas, boolean more) {}
 
   private final Ledger ledger;
@@ -67,24 +66,21 @@ public class Schemas {
     this.ledger = ledger;
   }
 
-  /** The same by way of another ledger, one with fences for example. */
+  /** Returns a copy that writes through another store, such as a fenced one. */
   public Schemas over(Ledger other) {
     return new Schemas(other);
   }
 
   // ---- reading
 
-  /** Where the schemas of a namespace are. */
   public static Path of(String namespace) {
     return ALL.child(namespace);
   }
 
-  /** Where the schema of a target is. */
   public static Path of(String namespace, String target) {
     return of(namespace).child(Segments.of(target));
   }
 
-  /** The schema of a target; absent if there is none. */
   public static @Nullable Schema find(State state, String namespace, String target) {
     Node node = state.tree().find(of(namespace, target));
     return node == null ? null : schema(target, node);
@@ -111,7 +107,7 @@ public class Schemas {
     return new Page(found, false);
   }
 
-  /** The schemas that an item must satisfy: those of its prefixes, the shortest first, and its. */
+  /** Returns the schemas of an item's prefixes, shortest first, followed by its own. */
   public static List<Schema> covering(State state, String namespace, String item) {
     Node all = state.tree().find(of(namespace));
     if (all == null || all.children().isEmpty()) {
@@ -135,23 +131,22 @@ public class Schemas {
     }
   }
 
-  /** Holds as long as the namespace's schemas are those of this state. */
+  /** Returns a guard that the namespace's schemas are unchanged since this state. */
   public static Guard unchanged(State state, String namespace) {
     Path path = of(namespace);
     Node all = state.tree().find(path);
     return all == null
-        ? new Guard.Absent(path) // of an absent node, Unchanged would look at its surroundings
+        ? new Guard.Absent(path) // For a missing node, Unchanged would check an ancestor.
         : new Guard.Unchanged(path, all.stat().subtreeRevision());
   }
 
   // ---- writing
 
   /**
-   * Sets the schema of a target.
+   * Sets a target's schema.
    *
-   * @param json the schema as it is kept; refused if it is none
-   * @param existingMayViolate whether items that are there may violate it: they stay, and must
-   *     satisfy it when they are published the next time
+   * @param json stored as is; rejected if it is not a valid schema
+   * @param existingMayViolate whether to defer validating existing items until their next publish
    */
   public CompletableFuture<Outcome> put(
       String namespace,
@@ -162,7 +157,7 @@ public class Schemas {
       Precondition precondition) {
     Limits.atMost("schema.bytes", json.length(), ConfigLimits.SCHEMA_BYTES_MAX, "bytes");
     Path path = of(namespace, target);
-    Configs.path(namespace, target); // what is no name of an item or a folder has no schema
+    Configs.path(namespace, target); // Rejects an invalid item or folder name.
     PSortedMap<String, String> attributes = TreePMap.singleton(SCOPE, scope.text());
     return ParseExecutor.run(true, () -> SchemaCheck.compile(json.array()))
         .thenCompose(
@@ -251,7 +246,6 @@ public class Schemas {
                 reply, present == null ? Outcome.Effect.CREATED : Outcome.Effect.REPLACED, null));
   }
 
-  /** Deletes the schema of a target; its items are as free as they were before it. */
   public CompletableFuture<Outcome> delete(
       String namespace, String target, Precondition precondition) {
     Path path = of(namespace, target);

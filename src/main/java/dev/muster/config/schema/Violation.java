@@ -1,11 +1,11 @@
 package dev.muster.config.schema;
 
 /**
- * A place where a content violates a schema.
+ * A schema violation.
  *
- * @param schema its target
- * @param pointer a JSON pointer into the content; empty for the whole
- * @param line of that place, from 1; 0 if unknown
+ * @param schema the schema's target
+ * @param pointer a JSON pointer into the content; empty for the root
+ * @param line starting at 1; 0 if unknown
  * @param message one sentence
  */
 public record Violation(String schema, String pointer, int line, String message) {}

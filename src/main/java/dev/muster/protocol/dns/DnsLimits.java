@@ -1,39 +1,39 @@
 package dev.muster.protocol.dns;
 
-/** Every limit of the DNS door. */
+/** The limits of the DNS server. */
 public final class DnsLimits {
-  /** Records of an answer, drawn at random if there are more. */
+  /** Answer records per response. If there are more, a random sample is returned. */
   public static final int ANSWERS_MAX = 64;
 
-  /** Of the strings of one TXT record together; what is beyond is left out. */
+  /** The total size of a TXT record's strings. Strings that do not fit are omitted. */
   public static final int TXT_BYTES_MAX = 1_024;
 
-  /** Of one string of it, with its key. */
+  /** The size of one TXT string, including its key. */
   static final int TXT_STRING_BYTES_MAX = 255;
 
-  /** Of a query: a name has 255 bytes, and EDNS options are short. */
+  /** Ample for a query: a name has at most 255 bytes, and EDNS options are short. */
   public static final int QUERY_BYTES_MAX = 4_096;
 
-  /** What every resolver takes over UDP (RFC 1035, section 4.2.1). */
+  /** The UDP payload that every resolver accepts (RFC 1035, section 4.2.1). */
   public static final int UDP_PAYLOAD_MIN = 512;
 
   public static final int UDP_PAYLOAD_MAX = 4_096;
   static final int TCP_PAYLOAD_MAX = 65_535;
 
-  /** Long answers that workers make at a time; what is beyond is dropped, or ends in SERVFAIL. */
+  /** Slow queries in flight on workers. Further ones are dropped (UDP) or get SERVFAIL (TCP). */
   public static final int UNDER_WAY_MAX = 256;
 
   public static final int CONNECTIONS_MAX = 1_000;
   public static final int CONNECTIONS_PER_ADDRESS_MAX = 100;
   public static final int IDLE_SECONDS = 10;
 
-  /** Names that are looked through for one that is not found as it is written. */
+  /** Names scanned for a case-insensitive match after the exact lookup fails. */
   public static final int SCAN_MAX = 10_000;
 
-  /** Instances whose answers are kept ready, of all services together. */
+  /** Cached instances across all services. */
   public static final int CACHED_INSTANCES_MAX = 200_000;
 
-  /** So many instances are looked through in about two milliseconds. */
+  /** Instances scanned on an event loop, which takes about two milliseconds. */
   static final int AT_ONCE_INSTANCES_MAX = 5_000;
 
   public static final int TTL_SECONDS_MAX = 3_600;

@@ -1,15 +1,17 @@
 package dev.muster.protocol.dns;
 
-/** Hears of what the responder does, for meters. Called on event loops and workers: never waits. */
+/** Observes queries for metrics. Called on event loops and workers, so it must not block. */
 public interface DnsListener {
   /**
-   * A query was answered.
+   * Called for each response.
    *
-   * @param type of its question: one of those that are answered, or {@code other}
-   * @param rcode such as {@code NOERROR}, {@code NXDOMAIN}
+   * @param type a common query type, {@code other}, or {@code none} without a question
+   * @param rcode such as {@code NOERROR} or {@code NXDOMAIN}
    */
   void answered(String transport, String type, String rcode);
 
-  /** What came was no query, or more than can be worked on: it got no answer. */
+  /**
+   * Called when a message gets no response, because it is not a query or the node is overloaded.
+   */
   void dropped(String transport);
 }

@@ -17,11 +17,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 
 /**
- * The network of the DNS door: UDP and TCP on the same address and port. Bounded in connections, in
- * what is under way, and in how long an answer is.
+ * Serves DNS over UDP and TCP on the same address and port, with limits on connections, queries in
+ * flight and response size.
  */
 public final class DnsServer implements AutoCloseable {
-  /** How often another port is tried where any will do, but UDP's is taken for TCP. */
+  /** Attempts to find a random port that is free for both UDP and TCP. */
   private static final int ATTEMPTS_MAX = 20;
 
   private final DnsSettings settings;
@@ -33,9 +33,7 @@ public final class DnsServer implements AutoCloseable {
   private NetServer tcp;
 
   /**
-   * Listens nowhere yet.
-   *
-   * @param chance from 0 to below 1, evenly; from any thread
+   * @param chance a thread-safe source of uniform random numbers in [0, 1)
    */
   public DnsServer(
       Vertx vertx,
@@ -46,7 +44,7 @@ public final class DnsServer implements AutoCloseable {
     this(vertx, catalog, settings, chance, listener, DnsLimits.IDLE_SECONDS);
   }
 
-  /** As above, with connections that end after another time without a query. */
+  /** Creates a server with a custom TCP idle timeout. */
   DnsServer(
       Vertx vertx,
       PublicCatalog catalog,
@@ -63,9 +61,9 @@ public final class DnsServer implements AutoCloseable {
   }
 
   /**
-   * Begins to answer.
+   * Starts serving queries.
    *
-   * @return the port; failed with {@link BindException}, for one, if it is taken
+   * @return the bound port, or a failure such as {@link BindException} if it is in use
    */
   public Future<Integer> listen() {
     handler.begin();
@@ -105,10 +103,13 @@ public final class DnsServer implements AutoCloseable {
     handler.answer(
         packet.data().getBytes(),
         true,
-        // What the kernel does not take is lost, as datagrams may be.
-        answer ->
+        // A failed send is ignored, like any lost datagram.
+        response ->
             socket.send(
-                Buffer.buffer(answer), packet.sender().port(), packet.sender().host(), sent -> {}));
+                Buffer.buffer(response),
+                packet.sender().port(),
+                packet.sender().host(),
+                sent -> {}));
   }
 
   private NetServer tcp() {
@@ -136,7 +137,7 @@ public final class DnsServer implements AutoCloseable {
     tcp.close();
   }
 
-  /** How many there are, in all and of each address. */
+  /** Counts TCP connections, in total and per address. */
   private static final class Connections {
     private final Map<String, Integer> byAddress = new HashMap<>();
     private int total;

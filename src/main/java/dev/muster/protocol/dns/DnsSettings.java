@@ -7,23 +7,23 @@ import org.xbill.DNS.Name;
 import org.xbill.DNS.TextParseException;
 
 /**
- * How this node answers. Checked when made.
+ * The validated settings of the DNS server.
  *
- * @param address to listen on: an IP address
- * @param port 0 for one that is free
- * @param domain that it is the authority for
- * @param ttlSeconds how long resolvers may keep an answer, and that there is none
- * @param udpPayloadMax of an answer over UDP, whatever the resolver would take
+ * @param address the IP address to bind
+ * @param port 0 for any free port
+ * @param domain the domain that the server is authoritative for
+ * @param ttlSeconds how long resolvers may cache positive and negative responses
+ * @param udpPayloadMax caps UDP responses, even if the resolver accepts more
  */
 public record DnsSettings(
     String address, int port, Name domain, int ttlSeconds, int udpPayloadMax) {
   private static final int PORT_MAX = 65_535;
 
-  /** Labels below it must have room: those of a service, an instance, a port. */
+  /** Leaves space for the service, instance and port labels. */
   private static final int DOMAIN_BYTES_MAX = 64;
 
   /**
-   * @throws IllegalArgumentException saying what is wrong with which property
+   * @throws IllegalArgumentException naming the invalid setting
    */
   public DnsSettings {
     if (inet(address) == null) {
@@ -39,13 +39,13 @@ public record DnsSettings(
     return new DnsSettings(address, port, domain(domain), ttlSeconds, udpPayloadMax);
   }
 
-  /** The address to listen on; nothing if it stands for all that the machine has. */
+  /** Returns the bind address, or null if it is the wildcard address. */
   @Nullable InetAddress ownAddress() {
     InetAddress own = inet(address);
     return own == null || own.isAnyLocalAddress() ? null : own;
   }
 
-  /** An IP address, which is never looked up by name; nothing if it is none. */
+  /** Parses an IP address without a DNS lookup, or returns null if it is invalid. */
   static @Nullable InetAddress inet(String address) {
     int family = address.indexOf(':') < 0 ? Address.IPv4 : Address.IPv6;
     byte[] bytes = Address.toByteArray(address, family);
@@ -63,7 +63,7 @@ public record DnsSettings(
         return domain;
       }
     } catch (TextParseException malformed) {
-      // The same answer as for one that is too long.
+      // Rejected below, like a domain that is too long.
     }
     throw invalid(
         "domain",

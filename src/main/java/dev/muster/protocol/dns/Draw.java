@@ -8,8 +8,8 @@ import java.util.PriorityQueue;
 import java.util.function.DoubleSupplier;
 
 /**
- * Draws without putting back, each time by weight: the heavier stands in front the oftener
- * (Efraimidis and Spirakis, 2006). What weighs nothing is drawn only if nothing weighs anything.
+ * Weighted random sampling without replacement (Efraimidis and Spirakis, 2006). Heavier items tend
+ * to come first. Items of weight 0 are drawn only if all weights are 0.
  */
 final class Draw {
   private Draw() {}
@@ -17,18 +17,17 @@ final class Draw {
   private record Lot<T>(T item, double time) {}
 
   /**
-   * @param weights of the items
-   * @param chance from 0 to below 1, evenly
+   * @param chance a source of uniform random numbers in [0, 1)
    */
   static <T> List<T> of(Map<T, Integer> weights, int max, DoubleSupplier chance) {
     boolean weightless = weights.values().stream().allMatch(weight -> weight == 0);
-    // The one whose time is farthest is on top, to make room for a nearer one.
+    // A max-heap, so that the latest time is evicted first.
     PriorityQueue<Lot<T>> first =
         new PriorityQueue<>(Comparator.<Lot<T>>comparingDouble(Lot::time).reversed());
     for (Map.Entry<T, Integer> entry : weights.entrySet()) {
       int weight = weightless ? 1 : entry.getValue();
       if (weight > 0) {
-        // When a clock of this rate first strikes: exponentially distributed.
+        // An exponentially distributed time, with the weight as its rate.
         first.add(new Lot<>(entry.getKey(), -Math.log(1 - chance.getAsDouble()) / weight));
         if (first.size() > max) {
           first.remove();

@@ -10,12 +10,12 @@ import org.xbill.DNS.Name;
 import org.xbill.DNS.TextParseException;
 
 /**
- * An instance that traffic goes to, as DNS needs it.
+ * The DNS view of an instance that accepts traffic.
  *
- * @param weight that counts, of the service's settings or its own
- * @param address absent if it is known by a host name
- * @param target what SRV records point at: a name of ours that has the address, or the host's own;
- *     absent if that would not be a valid host name
+ * @param weight the effective weight, from the service's settings or the instance
+ * @param address null if the instance is registered with a host name
+ * @param target the SRV target: a name in this zone, or the instance's host name; null if that
+ *     would not be a valid host name
  */
 record Endpoint(
     String id,
@@ -46,7 +46,7 @@ record Endpoint(
     return name == null || NOT_IN_HOST_NAMES.matcher(name.toString()).find() ? null : name;
   }
 
-  /** The number of the port; absent if it has none of the name and protocol. */
+  /** Returns the port number, or null if no port has that name and protocol. */
   @Nullable Integer port(QueryName.@Nullable Port asked) {
     if (asked == null) {
       return instance.port();
@@ -59,14 +59,13 @@ record Endpoint(
     return null;
   }
 
-  /** What the name demands. */
-  boolean fits(QueryName.Constraint demand) {
-    return switch (demand.kind()) {
-      case ID -> id.equalsIgnoreCase(demand.value());
-      case ZONE -> instance.zone() != null && demand.value().equalsIgnoreCase(instance.zone());
+  boolean fits(QueryName.Constraint constraint) {
+    return switch (constraint.kind()) {
+      case ID -> id.equalsIgnoreCase(constraint.value());
+      case ZONE -> instance.zone() != null && constraint.value().equalsIgnoreCase(instance.zone());
       case TAG -> {
         for (String tag : instance.tags()) {
-          if (tag.equalsIgnoreCase(demand.value())) {
+          if (tag.equalsIgnoreCase(constraint.value())) {
             yield true;
           }
         }

@@ -55,11 +55,10 @@ final class QueryHandler {
   }
 
   /**
-   * Answers what came.
+   * Handles one message.
    *
-   * @param reply gets the answer, on the event loop that this was called on, or at once; never
-   *     called if there is none
-   * @return whether there will be an answer
+   * @param reply receives the response, if any, synchronously or on the calling event loop
+   * @return whether there will be a response
    */
   boolean answer(byte[] bytes, boolean udp, Consumer<byte[]> reply) {
     String transport = udp ? "udp" : "tcp";
@@ -118,7 +117,7 @@ final class QueryHandler {
   private Responder.Reply failed(Responder.Query query, RuntimeException bug) {
     long now = System.nanoTime();
     long logged = loggedNanos.get();
-    // Whoever can ask must not be able to fill the disk.
+    // Rate-limited, so that clients cannot fill the disk.
     if (now - logged >= LOG_NANOS && loggedNanos.compareAndSet(logged, now)) {
       LOG.error("a DNS query could not be answered", bug);
     }
@@ -126,8 +125,8 @@ final class QueryHandler {
   }
 
   private void send(
-      Responder.Query query, Responder.Reply answer, String transport, Consumer<byte[]> reply) {
-    listener.answered(transport, query.type(), answer.rcode());
-    reply.accept(answer.bytes().array());
+      Responder.Query query, Responder.Reply response, String transport, Consumer<byte[]> reply) {
+    listener.answered(transport, query.type(), response.rcode());
+    reply.accept(response.bytes().array());
   }
 }

@@ -8,36 +8,36 @@ import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.Name;
 
 /**
- * What a name below the domain asks for, read from the right:
+ * A query name below the domain, parsed from right to left:
  *
  * <pre>
- *   cart.shop.muster.                 service cart of namespace shop
- *   v2.tag.cart.shop.muster.          those with the tag v2
- *   eu-1a.zone.cart.shop.muster.      those in the zone eu-1a
- *   cart-1.id.cart.shop.muster.       the instance cart-1
- *   _grpc._tcp.cart.shop.muster.      their ports named grpc
+ * cart.shop.muster.                service cart in namespace shop
+ * v2.tag.cart.shop.muster.         its instances with tag v2
+ * eu-1a.zone.cart.shop.muster.     its instances in zone eu-1a
+ * cart-1.id.cart.shop.muster.      its instance cart-1
+ * _grpc._tcp.cart.shop.muster.     its ports named grpc
  * </pre>
  *
- * <p>Demands are combined from the right: {@code v2.tag.eu-1a.zone.cart.shop}. The namespace is one
- * label; the service is all that is between it and the nearest demand, so that a service may have
- * dots. All names are in lower case.
+ * <p>Constraints can be combined: {@code v2.tag.eu-1a.zone.cart.shop}. The namespace is one label.
+ * The service extends from there to the nearest constraint, so it may contain dots. All names are
+ * lowercase.
  *
- * @param service empty if the name is that of a namespace
- * @param port of the instances, if one is asked for by name
- * @param bare whether there are demands without a value: such a name has nothing but names below it
+ * @param service empty for the name of a namespace
+ * @param port the requested named port, if any
+ * @param bare whether a keyword has no value, which makes the name an empty non-terminal
  */
 record QueryName(
     String namespace, String service, List<Constraint> demands, @Nullable Port port, boolean bare) {
   private static final String TCP = "_tcp";
   private static final String UDP = "_udp";
 
-  /** What an instance must have. */
+  /** A filter on instances. */
   record Constraint(Kind kind, String value) {}
 
-  /** A port by its name; of those with the protocol udp, or of all others. */
+  /** A named port. If {@code udp} is false, it matches every other protocol. */
   record Port(String name, boolean udp) {}
 
-  /** The label that a demand stands before. */
+  /** The keyword label that follows a constraint's value. */
   enum Kind {
     TAG,
     ZONE,
@@ -55,11 +55,7 @@ record QueryName(
     }
   }
 
-  /**
-   * Reads a name.
-   *
-   * @param name below the domain, and not the domain itself
-   */
+  /** Parses a name, which must be strictly below the domain. */
   static QueryName of(Name name, Name domain) {
     List<String> labels = new ArrayList<>();
     for (int i = 0; i < name.labels() - domain.labels(); i++) {
@@ -105,7 +101,7 @@ record QueryName(
     }
   }
 
-  /** The keyword that stands next to the right end, with something behind it; -1 for none. */
+  /** Returns the index of the rightmost keyword before the last label, or -1. */
   private static int lastKeyword(List<String> labels) {
     for (int i = labels.size() - 2; i >= 0; i--) {
       if (Kind.of(labels.get(i)) != null) {

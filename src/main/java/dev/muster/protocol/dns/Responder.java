@@ -20,11 +20,11 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /**
- * Reads queries and writes answers: what is a query, what is refused, how long an answer may be. No
- * network, no clock, no thread of its own.
+ * Decodes and validates queries, and encodes responses within their size limit. Uses no network,
+ * clock or threads.
  */
 final class Responder {
-  /** Those that are counted by name, so that nobody can make meters without end. */
+  /** The query types with their own metrics tag, which bounds its cardinality. */
   private static final Set<Integer> COUNTED =
       Set.of(
           Type.A, Type.AAAA, Type.SRV, Type.TXT, Type.SOA, Type.NS, Type.CNAME, Type.ANY, Type.PTR);
@@ -40,12 +40,12 @@ final class Responder {
   }
 
   /**
-   * A query that gets an answer.
+   * A query that gets a response.
    *
-   * @param question absent if there is none to be read
-   * @param opt what it says by EDNS; absent if it does not know EDNS
-   * @param rcode that it gets without a look at the state; {@link Rcode#NOERROR} for a look
-   * @param bytesMax of the answer
+   * @param question null if it is missing or unreadable
+   * @param opt null if the query does not use EDNS
+   * @param rcode the validation error, or {@link Rcode#NOERROR} if the name should be looked up
+   * @param bytesMax the maximum response size
    */
   record Query(
       Header header, @Nullable Record question, @Nullable OPTRecord opt, int rcode, int bytesMax) {
@@ -57,18 +57,14 @@ final class Responder {
     }
   }
 
-  /**
-   * An answer as it is sent.
-   *
-   * @param rcode by name
-   */
+  /** An encoded response and the name of its rcode. */
   record Reply(Bytes bytes, String rcode) {}
 
   /**
-   * Reads what came.
+   * Decodes a message.
    *
-   * @return nothing for what gets no answer: it is too short to have an id, or an answer itself,
-   *     and two servers must not answer each other for ever
+   * @return null if it has no complete header or is itself a response; replying to that could make
+   *     two servers loop forever
    */
   @Nullable Query read(byte[] bytes, boolean udp) {
     Header header;
@@ -116,7 +112,7 @@ final class Responder {
     return in && !transfer && zone.contains(question.getName()) ? Rcode.NOERROR : Rcode.REFUSED;
   }
 
-  /** Whether answering takes more than about two milliseconds. */
+  /** Returns whether the lookup takes more than about two milliseconds. */
   boolean isSlow(Query query, Snapshot snapshot) {
     Record question = query.question;
     return question != null
@@ -124,7 +120,6 @@ final class Responder {
         && zone.isSlow(snapshot, question.getName());
   }
 
-  /** The answer. */
   Reply answer(Query query, Snapshot snapshot) {
     Record question = query.question;
     if (question == null || query.rcode != Rcode.NOERROR) {
@@ -137,7 +132,7 @@ final class Responder {
     return fit(query, found, authority);
   }
 
-  /** An answer that says no more than why there is none. */
+  /** Returns an error response without records. */
   Reply refuse(Query query, int rcode) {
     return new Reply(
         Bytes.wrap(message(query, rcode, List.of(), List.of(), List.of(), false).toWire()),
@@ -145,8 +140,8 @@ final class Responder {
   }
 
   /**
-   * What does not fit is left out: first the additional records, which the resolver can ask for,
-   * then answers, which it is told of, so that it asks by TCP.
+   * Fits a response into its size limit. Drops the additional records first, which the resolver can
+   * query separately. Then drops answer records and sets TC, so that it retries over TCP.
    */
   private Reply fit(Query query, Zone.Found found, List<Record> authority) {
     String rcode = Rcode.string(found.rcode());
@@ -205,7 +200,7 @@ final class Responder {
     authority.forEach(record -> message.addRecord(record, Section.AUTHORITY));
     additional.forEach(record -> message.addRecord(record, Section.ADDITIONAL));
     if (query.opt != null) {
-      // Without the flag DO: nothing here is signed.
+      // No DO flag: the zone is unsigned.
       message.addRecord(
           new OPTRecord(settings.udpPayloadMax(), rcode >> 4, EDNS_VERSION), Section.ADDITIONAL);
     }

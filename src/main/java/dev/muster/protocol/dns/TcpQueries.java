@@ -5,9 +5,8 @@ import io.vertx.core.net.NetSocket;
 import io.vertx.core.parsetools.RecordParser;
 
 /**
- * The queries of one TCP connection, each behind its length (RFC 7766). They are answered one after
- * the other; while one is, and while the client does not read, the next ones wait unread. Of an
- * event loop.
+ * Serves the length-prefixed queries of one TCP connection (RFC 7766), one at a time. Reading
+ * pauses until the previous response is written. Confined to its event loop.
  */
 final class TcpQueries {
   private static final int LENGTH_BYTES = 2;
@@ -36,7 +35,7 @@ final class TcpQueries {
       parser.fixedSizeMode(LENGTH_BYTES);
       parser.pause();
       if (!handler.answer(part.getBytes(), false, this::send)) {
-        socket.close(); // it sends what is no query
+        socket.close(); // Not a query.
       }
       return;
     }
@@ -49,11 +48,11 @@ final class TcpQueries {
     parser.fixedSizeMode(length);
   }
 
-  private void send(byte[] answer) {
+  private void send(byte[] response) {
     socket.write(
-        Buffer.buffer(LENGTH_BYTES + answer.length)
-            .appendUnsignedShort(answer.length)
-            .appendBytes(answer),
+        Buffer.buffer(LENGTH_BYTES + response.length)
+            .appendUnsignedShort(response.length)
+            .appendBytes(response),
         written -> {
           if (written.succeeded()) {
             parser.resume();

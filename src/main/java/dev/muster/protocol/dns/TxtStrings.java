@@ -9,9 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an instance says of itself as {@code key=value} (RFC 6763, section 6), in UTF-8. A string
- * that is too long for DNS is left out, and so is what is beyond the bound of all together: the
- * metadata come last.
+ * Encodes an instance as UTF-8 {@code key=value} strings (RFC 6763, section 6). A string that
+ * exceeds the per-string or total limit is omitted. Metadata comes last.
  */
 final class TxtStrings {
   private final List<String> strings = new ArrayList<>();
@@ -19,7 +18,7 @@ final class TxtStrings {
 
   private TxtStrings() {}
 
-  /** As a zone file would have them: everything but plain ASCII is written as {@code \DDD}. */
+  /** Returns the strings in zone file syntax, with special bytes escaped as {@code \DDD}. */
   static List<String> of(Endpoint endpoint) {
     TxtStrings texts = new TxtStrings();
     Instance instance = endpoint.instance();
@@ -37,7 +36,7 @@ final class TxtStrings {
       texts.add("tags", String.join(",", instance.tags()));
     }
     for (Map.Entry<String, String> entry : instance.metadata().entrySet()) {
-      if (entry.getKey().indexOf('=') < 0) { // its key would end there
+      if (entry.getKey().indexOf('=') < 0) { // An equals sign would end the key.
         texts.add("metadata." + entry.getKey(), entry.getValue());
       }
     }

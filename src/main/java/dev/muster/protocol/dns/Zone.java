@@ -31,7 +31,7 @@ import org.xbill.DNS.Type;
  */
 final class Zone {
   private static final int SRV_PRIORITY = 0;
-  private static final int WEIGHT_MAX = 65_535; // what SRV can tell
+  private static final int WEIGHT_MAX = 65_535; // SRV weights have 16 bits.
   private static final long REFRESH_SECONDS = 3_600;
   private static final long RETRY_SECONDS = 600;
   private static final long EXPIRE_SECONDS = 86_400;
@@ -45,7 +45,7 @@ final class Zone {
   private final AddressNames addressNames;
 
   /**
-   * @param chance from 0 to below 1, evenly; from any thread
+   * @param chance a thread-safe source of uniform random numbers in [0, 1)
    */
   Zone(DnsSettings settings, DoubleSupplier chance) {
     this.settings = settings;
@@ -64,12 +64,12 @@ final class Zone {
   }
 
   /**
-   * What was found.
+   * The result of a lookup.
    *
-   * @param rcode {@link Rcode#NOERROR}, also if the name exists and has nothing of this type, or
-   *     {@link Rcode#NXDOMAIN}
-   * @param answers none: the authority section tells for how long
-   * @param additional addresses of what the answers point at
+   * @param rcode {@link Rcode#NOERROR} if the name exists, even without records of this type, or
+   *     else {@link Rcode#NXDOMAIN}
+   * @param answers if empty, the authority section gives the negative-caching TTL
+   * @param additional the addresses of the answer records' targets
    */
   record Found(int rcode, List<Record> answers, List<Record> additional) {
     static final Found NO_NAME = new Found(Rcode.NXDOMAIN, List.of(), List.of());
@@ -84,18 +84,14 @@ final class Zone {
     return name.subdomain(settings.domain());
   }
 
-  /** Whether finding the answer takes more than about two milliseconds. */
+  /** Returns whether the lookup takes more than about two milliseconds. */
   boolean isSlow(Snapshot snapshot, Name name) {
     Resolved resolved = name.equals(settings.domain()) ? null : resolve(snapshot, name);
     ServiceView service = resolved == null ? null : resolved.service;
     return resolved != null && service != null && endpoints.isSlow(resolved.name, service);
   }
 
-  /**
-   * Finds what a question asks for. Owners of the records are spelled as the question is.
-   *
-   * @param name within the domain
-   */
+  /** Looks up a name within the domain. Owner names preserve the question's case. */
   Found find(Snapshot snapshot, Name name, int type) {
     if (name.equals(settings.domain())) {
       return apex(snapshot, name, type);
@@ -136,7 +132,7 @@ final class Zone {
     return authority(snapshot, settings.domain());
   }
 
-  // ---- the domain itself
+  // ---- the zone apex
 
   private Found apex(Snapshot snapshot, Name name, int type) {
     return switch (type) {
@@ -169,8 +165,8 @@ final class Zone {
   /**
    * A name that exists in the catalog.
    *
-   * @param service absent for a name that has nothing but names below it
-   * @param name of the service, as it is spelled
+   * @param service null for an empty non-terminal
+   * @param name the service's domain name, in its stored spelling
    */
   private record Resolved(QueryName asked, @Nullable ServiceView service, Name name) {}
 
@@ -225,23 +221,23 @@ final class Zone {
 
   /** Every tag, zone and port exists in DNS, but an instance id must be registered. */
   private static boolean exists(QueryName asked, ServiceView service) {
-    for (QueryName.Constraint demand : asked.demands()) {
-      if (demand.kind() == QueryName.Kind.ID) {
-        NameMatch found = NameMatch.find(service.ids(), demand.value());
+    for (QueryName.Constraint constraint : asked.demands()) {
+      if (constraint.kind() == QueryName.Kind.ID) {
+        NameMatch found = NameMatch.find(service.ids(), constraint.value());
         return found.name() != null || found.emptyNonTerminal();
       }
     }
     return true;
   }
 
-  /** Whether it is the name of an instance itself. */
+  /** Returns whether the name identifies a single instance by id alone. */
   private static boolean isOne(QueryName asked) {
     return asked.port() == null
         && asked.demands().size() == 1
         && asked.demands().get(0).kind() == QueryName.Kind.ID;
   }
 
-  /** Each address once, however many instances are there, and as heavy as they are together. */
+  /** Returns each address once, weighted by the total weight of its instances. */
   private Found addresses(QueryName asked, List<Endpoint> matching, Name name, int type) {
     Map<InetAddress, Integer> weights = new LinkedHashMap<>();
     for (Endpoint endpoint : matching) {

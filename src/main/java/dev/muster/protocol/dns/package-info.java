@@ -1,9 +1,9 @@
 /**
- * Service discovery by DNS: an authoritative responder for one domain, over UDP and TCP, answering
- * from this node's local state. {@link dev.muster.protocol.dns.QueryName} says what names mean,
- * {@link dev.muster.protocol.dns.Zone} what is answered, {@link dev.muster.protocol.dns.Responder}
- * how, and {@link dev.muster.protocol.dns.DnsServer} is the network. What names look like is
- * documented in {@code docs/dns.md}.
+ * An authoritative DNS server for service discovery, which serves one domain from this node's local
+ * state. {@link dev.muster.protocol.dns.QueryName} parses names, {@link
+ * dev.muster.protocol.dns.Zone} builds records, {@link dev.muster.protocol.dns.Responder} encodes
+ * responses, and {@link dev.muster.protocol.dns.DnsServer} handles UDP and TCP. See {@code
+ * docs/dns.md} for the naming scheme.
  */
 @NullMarked
 package dev.muster.protocol.dns;

@@ -24,14 +24,11 @@ public final class Bodies {
   private Bodies() {}
 
   /**
-   * The body as it was sent. Must be called from the resource method itself: later, parts of the
-   * body may have passed by.
+   * Reads the raw body. Call this from the resource method itself, or chunks may be missed.
    *
-   * <p>Fails with {@link ErrorCode#BODY_TIMEOUT} if it is not all there after {@link
-   * RequestLimits#BODY_TIMEOUT_MILLIS}, with {@link ErrorCode#MALFORMED_BODY} if it is malformed or
-   * cut off.
-   *
-   * @param bytesMax fails with {@link ErrorCode#BODY_TOO_LARGE} beyond it
+   * <p>Fails with {@link ErrorCode#BODY_TIMEOUT} after {@link RequestLimits#BODY_TIMEOUT_MILLIS},
+   * with {@link ErrorCode#MALFORMED_BODY} if the body is malformed or truncated, and with {@link
+   * ErrorCode#BODY_TOO_LARGE} if it exceeds {@code bytesMax}.
    */
   public static Uni<byte[]> bytes(RoutingContext context, int bytesMax) {
     return bytes(context, bytesMax, RequestLimits.BODY_TIMEOUT_MILLIS);
@@ -53,7 +50,7 @@ public final class Bodies {
                 Workers.run(json.length > Workers.INLINE_BYTES_MAX, () -> Json.decode(json, type)));
   }
 
-  /** As {@link #json}, but absent if the request has no body. */
+  /** Like {@link #json}, but yields null if the request has no body. */
   public static <T> Uni<@Nullable T> optionalJson(RoutingContext context, Class<T> type) {
     HttpServerRequest request = context.request();
     String length = request.getHeader(HttpHeaderNames.CONTENT_LENGTH);
@@ -86,9 +83,8 @@ public final class Bodies {
   }
 
   /**
-   * Refuses a body whose length is told twice, or in a coding other than plain chunks: a proxy
-   * before us could see its end elsewhere, and what we take for the next request would be its
-   * client's to write.
+   * Rejects a request with both length headers, or a transfer coding other than chunked. A proxy
+   * could disagree on where the body ends, which allows request smuggling.
    */
   static void checkUnambiguousLength(HttpServerRequest request) {
     List<String> codings = request.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING);
@@ -105,7 +101,7 @@ public final class Bodies {
     }
   }
 
-  /** Refuses a compressed body: kept as it came, it would not be what its Content-Type says. */
+  /** Rejects a compressed body: stored as sent, it would not match its Content-Type. */
   private static void checkUncompressed(HttpServerRequest request) {
     String coding = request.getHeader(HttpHeaderNames.CONTENT_ENCODING);
     if (coding != null && !coding.trim().equalsIgnoreCase("identity")) {
@@ -156,7 +152,7 @@ public final class Bodies {
               new ServiceException(
                   ErrorCode.MALFORMED_BODY,
                   "The request body is truncated or its chunked encoding is malformed.");
-          // At once: the connection is closed as soon as this returns.
+          // Flush now: the connection closes as soon as this handler returns.
           HttpResultWriter.writeAndFlush(context, ProblemDetails.result(problem));
           emitter.fail(problem);
         });
@@ -178,7 +174,7 @@ public final class Bodies {
     request.endHandler(
         end -> {
           vertx.cancelTimer(timer);
-          // The request lives on, with a poll for a minute: it must not keep what was read.
+          // Release the buffer: a long poll keeps the request alive for up to a minute.
           request.handler(null);
           request.endHandler(null);
           request.exceptionHandler(null);

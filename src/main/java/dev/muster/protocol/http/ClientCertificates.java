@@ -11,14 +11,13 @@ import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/** What the certificate says of whoever sends a request. */
 final class ClientCertificates {
   private ClientCertificates() {}
 
   /**
-   * The names of whoever sends a request, the surest first; none without a certificate.
+   * Returns the names in the client certificate, in order of precedence; empty without one.
    *
-   * @throws ServiceException if it has expired since the connection was opened
+   * @throws ServiceException if the certificate is unreadable or has expired since the handshake
    */
   static List<Holder> names(HttpServerRequest request) {
     X509Certificate certificate =

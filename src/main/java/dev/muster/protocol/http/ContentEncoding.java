@@ -12,11 +12,11 @@ import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Content codings (RFC 9110, 8.4 and 12.5.3): which answers are compressed, and for whom. */
+/** Response compression and its negotiation (RFC 9110, 8.4 and 12.5.3). */
 final class ContentEncoding {
   static final String GZIP = "gzip";
 
-  /** Smaller bodies gain nothing: they fit into the packet that the head needs anyway. */
+  /** Smaller bodies gain nothing: they fit in the same packet as the headers. */
   static final int BYTES_MIN = 1 << 10;
 
   private static final Set<String> TYPES =
@@ -33,7 +33,7 @@ final class ContentEncoding {
 
   private ContentEncoding() {}
 
-  /** Whether it is worth it: what is binary mostly is compressed already. */
+  /** Excludes small bodies, and binary types, which are usually compressed already. */
   static boolean isCompressible(@Nullable String contentType, int bytes) {
     if (contentType == null || bytes < BYTES_MIN) {
       return false;
@@ -50,7 +50,7 @@ final class ContentEncoding {
         || type.endsWith("+yaml");
   }
 
-  /** Whether the client takes gzip, and likes it no less than bare bytes. */
+  /** Returns whether the client accepts gzip with a weight no lower than identity's. */
   static boolean acceptsGzip(HttpServerRequest request) {
     List<String> headers = request.headers().getAll(HttpHeaderNames.ACCEPT_ENCODING);
     return !headers.isEmpty() && acceptsGzip(String.join(",", headers));
@@ -68,7 +68,7 @@ final class ContentEncoding {
         case "identity" -> identity = weight;
         case "*" -> others = weight;
         default -> {
-          // another coding, which is not had here
+          // Unsupported coding.
         }
       }
     }

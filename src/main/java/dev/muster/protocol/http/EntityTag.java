@@ -23,14 +23,14 @@ public final class EntityTag {
   }
 
   /**
-   * The tag of the same in gzip: other bytes need another strong tag (RFC 9110, 8.8.3.3). As a
-   * condition it means the same revision.
+   * Returns the tag of the gzip representation, which needs its own strong tag (RFC 9110, 8.8.3.3).
+   * In a precondition, both tags mean the same revision.
    */
   static String gzipText(long revision) {
     return "\"" + revision + GZIP_END;
   }
 
-  /** The tag with which the client is told that it has this revision: the one that it sent. */
+  /** Returns the tag for a 304 response, in the variant that the client sent. */
   static String known(RoutingContext context, long revision) {
     String noneMatch = context.request().getHeader(HttpHeaderNames.IF_NONE_MATCH);
     String gzip = gzipText(revision);
@@ -68,7 +68,7 @@ public final class EntityTag {
     return new Precondition.Modified(revision(tag));
   }
 
-  /** The revisions that a reader holds: {@code If-None-Match}; empty if it sent none. */
+  /** Returns the revisions in {@code If-None-Match}; empty without the header. */
   public static List<Long> known(RoutingContext context) {
     String noneMatch = Headers.single(context, HttpHeaderNames.IF_NONE_MATCH);
     if (noneMatch == null) {
@@ -77,7 +77,7 @@ public final class EntityTag {
     List<Long> revisions = new ArrayList<>(1);
     for (String tag : noneMatch.split(",", -1)) {
       String trimmed = tag.trim();
-      // What compresses on the way makes tags weak.
+      // Compressing proxies turn strong tags into weak ones.
       revisions.add(revision(trimmed.startsWith("W/") ? trimmed.substring(2) : trimmed));
     }
     return revisions;
@@ -91,7 +91,7 @@ public final class EntityTag {
         try {
           return Long.parseLong(digits);
         } catch (NumberFormatException tooLarge) {
-          // The same answer as for anything else that is no revision.
+          // Rejected below, like any other invalid tag.
         }
       }
     }

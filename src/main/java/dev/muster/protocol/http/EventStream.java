@@ -23,12 +23,11 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client's stream. It pulls: the next changes are asked for when the client has taken the last
- * ones, so a slow reader costs what one batch of references costs and no more. Everything in it
- * happens on its event loop.
+ * One client's stream of server-sent events. The next batch is fetched only after the last one is
+ * written, so a slow reader holds at most one batch of references. Confined to its event loop.
  *
- * <p>An {@code id:} stands on the last event of its revision only: a client that resumes by it has
- * seen all of that revision, or sees all of it again.
+ * <p>Only the last event of a revision has an {@code id:}, so a client that resumes has either seen
+ * the whole revision or receives all of it again.
  */
 public final class EventStream {
   private static final String COMMENT = ":\n\n";
@@ -46,7 +45,7 @@ public final class EventStream {
   private long takenAtMillis = System.nanoTime() / 1_000_000;
   private boolean quiet = true;
 
-  /** Whether the client knows of a revision that it has seen. */
+  /** Whether the client has been sent an id to resume from. */
   private boolean told;
 
   private boolean encoding;
@@ -68,17 +67,17 @@ public final class EventStream {
   }
 
   /**
-   * How long a stream is quiet, and how long its client may be.
+   * The stream's timeouts.
    *
-   * @param bookmarkMillis an idle stream tells how far it has seen this often
-   * @param stallMillis a client that takes nothing for so long is disconnected
+   * @param bookmarkMillis the interval between bookmarks on an idle stream
+   * @param stallMillis a client that reads nothing for this long is disconnected
    */
   public record Pace(long bookmarkMillis, long stallMillis) {
     public static final Pace DEFAULT =
         new Pace(RequestLimits.STREAM_BOOKMARK_MILLIS, RequestLimits.STREAM_STALL_MILLIS);
   }
 
-  /** Begins: with what was missed, if that is known; else with a bookmark of the beginning. */
+  /** Starts with the missed changes if they are ready, or else with a bookmark. */
   public void begin() {
     if (response.closed()) {
       end();
@@ -96,19 +95,19 @@ public final class EventStream {
     }
     ticket = taken;
     taken.whenAccessChanges(() -> loop.runOnContext(changed -> isAdmitted()));
-    if (!isAdmitted()) { // since it was let in
+    if (!isAdmitted()) { // Access may have been revoked since authentication.
       return;
     }
     timer = vertx.setPeriodic(pace.bookmarkMillis, fired -> tick());
     CompletableFuture<Changes> first = source.changes(after);
-    // Whatever it is, it takes the head along: none of the first changes may be for this client.
+    // Always write, to flush the headers: all of the first changes may be filtered out.
     write(first.isDone() ? COMMENT : bookmark(after));
     subscription.told(after);
     follow(first);
     taken.whenDraining(() -> loop.runOnContext(stopping -> stop()));
   }
 
-  /** This node stops: says how far the client has seen, and ends; it resumes elsewhere. */
+  /** On shutdown, sends a bookmark if possible and closes. The client resumes on another node. */
   private void stop() {
     if (!over) {
       if (next >= pending.size() && !encoding && !response.writeQueueFull()) {
@@ -147,7 +146,7 @@ public final class EventStream {
     }
   }
 
-  /** Says what went wrong, and ends: the client connects again, and resumes. */
+  /** Sends the error and closes. The client reconnects and resumes. */
   private void fail(Throwable error) {
     String problem = json(ProblemDetails.json(Errors.of(error)));
     write("event: problem\ndata: " + problem + "\n\n");
@@ -192,12 +191,11 @@ public final class EventStream {
     after = Math.max(after, upTo);
     subscription.told(after);
     if (!told) {
-      write(bookmark(after)); // nothing that was missed was for this client: it is up to date
+      write(bookmark(after)); // All missed changes were filtered out.
     }
     pull();
   }
 
-  /** The events of the next revision. */
   private List<Event> nextRevision() {
     int end = next;
     while (end < pending.size() && pending.get(end).revision() == pending.get(next).revision()) {
@@ -206,7 +204,7 @@ public final class EventStream {
     return pending.subList(next, end);
   }
 
-  /** Large contents may be in it: not on the event loop, which has others to serve. */
+  /** Encodes large contents on a worker, to keep the event loop free. */
   private void encodeElsewhere(List<Event> events) {
     encoding = true;
     vertx
@@ -228,7 +226,7 @@ public final class EventStream {
                     }));
   }
 
-  /** The events of a revision, as far as they are for this client; empty if none is. */
+  /** Encodes the events of one revision that this client receives; empty if there are none. */
   private String encode(List<Event> events) {
     StringBuilder text = new StringBuilder();
     int lastStart = -1;
@@ -246,9 +244,9 @@ public final class EventStream {
             .toString();
   }
 
-  /** Whether it goes on; one that is not for its client any more ends. */
+  /** Closes the stream if access was revoked, and returns whether it is still open. */
   private boolean isAdmitted() {
-    if (!over && !response.writeQueueFull()) { // else once that has room
+    if (!over && !response.writeQueueFull()) { // Otherwise checked once the queue drains.
       try {
         source.call().reauthorize();
       } catch (ServiceException refused) {
@@ -284,11 +282,11 @@ public final class EventStream {
     quiet = true;
   }
 
-  /** At once: Vert.x' own close would wait until the client has taken what is on its way. */
+  /** Closes immediately. Vert.x' own close would wait for pending writes. */
   private void disconnect() {
     if (routing.request().version() != HttpVersion.HTTP_2
         && routing.request().connection() instanceof ConnectionBase connection) {
-      // Not the channel: its close begins where Vert.x waits, too.
+      // Closing the channel itself would pass through Vert.x' handler and wait too.
       var unused = connection.channelHandlerContext().close();
     } else {
       response.reset();

@@ -24,7 +24,7 @@ public final class Headers {
 
   private Headers() {}
 
-  /** The header's value; absent if it was not sent. Sent twice, it is refused. */
+  /** Returns the header's value, or null if it is missing. Rejects a repeated header. */
   public static @Nullable String single(RoutingContext context, CharSequence name) {
     String value = context.request().headers().get(name);
     if (value == null) {
@@ -61,7 +61,8 @@ public final class Headers {
   }
 
   /**
-   * As {@link #waitSeconds}, for those who would take an early answer for another than it is.
+   * Like {@link #waitSeconds}, but rejects instead of capping, for clients that would misread an
+   * early response.
    *
    * @throws ServiceException {@link ErrorCode#WAIT_TOO_LONG}
    */
@@ -102,12 +103,12 @@ public final class Headers {
         return seconds;
       }
     }
-    return 0; // other preferences may be ignored, says RFC 7240
+    return 0; // RFC 7240 allows ignoring other preferences.
   }
 
   /**
-   * Refuses an Accept that the framework cannot read: it would fail while it looks for how to
-   * answer, and then again while it answers that.
+   * Rejects an Accept header that the framework cannot parse. It would fail during negotiation, and
+   * again while sending that error.
    *
    * @throws ServiceException {@link ErrorCode#INVALID_HEADER}
    */
@@ -117,7 +118,7 @@ public final class Headers {
         continue;
       }
       try {
-        // A copy of two, as the weights of a single type are not looked at.
+        // Add a second type, because sorting a single one does not parse its weight.
         List<MediaType> types = new ArrayList<>(MediaTypeHelper.parseHeader(accept));
         types.add(MediaType.WILDCARD_TYPE);
         MediaTypeHelper.sortByWeight(types);
@@ -132,16 +133,16 @@ public final class Headers {
   }
 
   /**
-   * Keeps what Accept says from the framework, whose negotiation costs a tenth of a read and knows
-   * no contents whose type is only known with them. An answer has the type that it has, as RFC 9110
-   * (12.5.1) allows; only streams are asked for by Accept.
+   * Hides Accept from the framework, whose negotiation costs a tenth of a read and cannot handle
+   * types that depend on the stored content. RFC 9110 (12.5.1) allows ignoring the header, so it
+   * only selects event streams.
    */
   public static void setAcceptAside(RoutingContext context) {
     MultiMap headers = context.request().headers();
     String accept = headers.get(HttpHeaderNames.ACCEPT);
     if (accept != null) {
       headers.remove(HttpHeaderNames.ACCEPT);
-      // A stream has no end at which a HEAD of it would be answered: it gets that of the page.
+      // A stream never ends, so HEAD returns the headers of the plain response.
       if (context.request().method() != HttpMethod.HEAD
           && accept.trim().toLowerCase(Locale.ROOT).startsWith("text/event-stream")) {
         context.put(WANTS_EVENTS, true);
@@ -149,7 +150,7 @@ public final class Headers {
     }
   }
 
-  /** Whether the client asks for server-sent events before anything else. */
+  /** Returns whether Accept lists server-sent events first. */
   public static boolean wantsEvents(RoutingContext context) {
     return context.get(WANTS_EVENTS) != null;
   }

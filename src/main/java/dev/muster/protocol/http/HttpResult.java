@@ -15,14 +15,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a resource answers. Immutable; the parts are made with {@code with...} methods.
+ * An immutable HTTP response, built with the {@code with...} methods.
  *
- * @param revision of the state that the answer was made from; -1 where it was made from none
- * @param etag a revision; -1 for none
- * @param headers further headers: name, value, name, value ...
- * @param body absent for answers without one
- * @param shared what the body is made of, if other answers are made of the very same bytes
- * @param stream takes the response over once its head is prepared; absent for ordinary answers
+ * @param revision the revision of the state that was read, or -1
+ * @param etag a revision, or -1
+ * @param headers additional headers as alternating names and values
+ * @param shared the body's bytes if other responses share them; the key in {@link GzipCache}
+ * @param stream takes over the response once its headers are set; null unless streaming
  */
 public record HttpResult(
     int status,
@@ -36,7 +35,6 @@ public record HttpResult(
   public static final String JSON = "application/json";
   public static final String PROBLEM_JSON = "application/problem+json";
 
-  /** Made from no state. */
   public static HttpResult of(int status) {
     return new HttpResult(status, -1, -1, null, List.of(), null, null, null);
   }
@@ -96,12 +94,12 @@ public record HttpResult(
         status, revision, etag, newContentType, headers, newBody, newShared, stream);
   }
 
-  /** With a JSON body that was encoded already, for many answers; the array is not copied. */
+  /** Sets pre-encoded JSON that many responses share. The array is not copied. */
   public HttpResult withJson(byte[] json) {
     return with(JSON, line(json), Bytes.wrap(json));
   }
 
-  /** JSON ends with a line end, as text does: a terminal's prompt stands on a line of its own. */
+  /** Sets a JSON body with a trailing newline, so that a shell prompt starts on its own line. */
   public HttpResult withJson(String type, byte[] json) {
     return withBody(type, line(json));
   }
@@ -111,14 +109,13 @@ public record HttpResult(
     return Buffer.buffer(Unpooled.wrappedBuffer(json, LINE_END));
   }
 
-  /** With a record or map as JSON. */
   public HttpResult withJson(Object value) {
     return withJson(JSON, Json.encode(value));
   }
 
   /**
-   * With the content of a node, not copied. Such contents come from users: a browser must neither
-   * guess their type nor run what is in them.
+   * Sets user-supplied content without copying it. Browsers must not sniff its type or run its
+   * scripts.
    */
   public HttpResult withContent(String newContentType, Bytes content) {
     return new HttpResult(

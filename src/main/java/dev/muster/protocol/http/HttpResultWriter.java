@@ -61,15 +61,15 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
   }
 
   @Override
-  public void writeResponse(Record answer, Type genericType, ServerRequestContext context) {
-    // Else the framework would put its own status and headers on top.
+  public void writeResponse(Record result, Type genericType, ServerRequestContext context) {
+    // Otherwise the framework would overwrite the status and headers.
     context.serverResponse().setPreCommitListener(null);
-    writeEntity(((VertxResteasyReactiveRequestContext) context).getContext(), answer);
+    writeEntity(((VertxResteasyReactiveRequestContext) context).getContext(), result);
   }
 
   @Override
   public void writeTo(
-      Record answer,
+      Record result,
       Class<?> type,
       Type genericType,
       Annotation[] annotations,
@@ -79,38 +79,38 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
     throw new UnsupportedOperationException("Use writeResponse to write responses.");
   }
 
-  /** Sends an answer to what is being thrown away: the connection is closed after it. */
-  static void writeAndFlush(RoutingContext context, HttpResult answer) {
+  /** Sends a response on a connection that is about to be closed. */
+  static void writeAndFlush(RoutingContext context, HttpResult result) {
     if (context.response().headWritten()) {
-      return; // the end of the connection is told too, after its failure
+      return; // A failed connection reports its close as a second failure.
     }
     putClose(context);
-    send(context, answer);
-    // While Vert.x reads, it keeps what is written until it has read; here it closes before that.
+    send(context, result);
+    // Vert.x defers the flush until the read completes, but here it closes first.
     if (context.request().connection() instanceof ConnectionBase connection) {
       connection.channel().flush();
     }
   }
 
-  /** Sends an answer, and closes the connection when the client has had time to read it. */
-  static void writeAndClose(RoutingContext context, HttpResult answer) {
+  /** Sends a response, and closes the connection once the client has had time to read it. */
+  static void writeAndClose(RoutingContext context, HttpResult result) {
     putClose(context);
-    write(context, answer);
+    write(context, result);
     closeSoon(context);
   }
 
-  /** Tells the client that the connection ends, and has nothing more done that comes on it. */
+  /** Sets {@code Connection: close} and marks the connection so that later requests are ignored. */
   private static void putClose(RoutingContext context) {
     context.response().putHeader(HttpHeaderNames.CONNECTION, "close");
-    // Vert.x does not go by that header: it would answer what is pipelined until it is closed.
-    // Requests of HTTP/2 are apart from each other.
+    // Vert.x ignores that header and would keep serving pipelined requests.
+    // HTTP/2 streams are independent of each other.
     if (context.request().version() != HttpVersion.HTTP_2
         && context.request().connection() instanceof ConnectionBase connection) {
       connection.channel().attr(CLOSING).set(true);
     }
   }
 
-  /** Whether the connection's last answer has been given: what comes now is not to be done. */
+  /** Returns whether the connection has sent its last response and must ignore new requests. */
   static boolean isClosing(HttpServerRequest request) {
     return request.version() != HttpVersion.HTTP_2
         && request.connection() instanceof ConnectionBase connection
@@ -151,43 +151,43 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
     write(context, ProblemDetails.result(Errors.of(failure)));
   }
 
-  /** Sends an answer; whatever the client has not sent of its body by now is not read. */
-  public static void write(RoutingContext context, HttpResult answer) {
+  /** Sends a response, discarding any unread part of the request body. */
+  public static void write(RoutingContext context, HttpResult result) {
     Uni<Void> hold = context.remove(HOLD);
     if (hold != null) {
-      hold.subscribe().with(done -> send(context, answer));
+      hold.subscribe().with(done -> send(context, result));
     } else {
-      send(context, answer);
+      send(context, result);
     }
   }
 
-  private static void send(RoutingContext context, HttpResult answer) {
+  private static void send(RoutingContext context, HttpResult result) {
     HttpServerResponse response = context.response();
     if (response.ended() || response.closed()) {
-      if (answer.stream() != null && response.closed()) {
-        answer.stream().accept(context); // Releases what the stream holds.
+      if (result.stream() != null && response.closed()) {
+        result.stream().accept(context); // Releases what the stream holds.
       }
       return;
     }
     HttpServerRequest request = context.request();
-    putHead(context, answer);
-    if (answer.stream() != null) {
-      answer.stream().accept(context);
+    putHead(context, result);
+    if (result.stream() != null) {
+      result.stream().accept(context);
       return;
     }
-    boolean closing = !request.isEnded() && leavesBodyUnread(request, answer);
+    boolean closing = !request.isEnded() && leavesBodyUnread(request, result);
     if (closing) {
       putClose(context);
     } else if (!request.isEnded()) {
       request.resume();
     }
-    Buffer body = answer.body();
+    Buffer body = result.body();
     if (body == null) {
       response.end();
-    } else if (ContentEncoding.isCompressible(answer.contentType(), body.length())) {
+    } else if (ContentEncoding.isCompressible(result.contentType(), body.length())) {
       response.putHeader(HttpHeaderNames.VARY, HttpHeaderNames.ACCEPT_ENCODING);
       if (ContentEncoding.acceptsGzip(request)) {
-        compress(context, answer, body);
+        compress(context, result, body);
       } else {
         end(context, body);
       }
@@ -209,18 +209,18 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
     }
   }
 
-  /** Compresses the body unless it was before: here, or on a worker if it is large. */
-  private static void compress(RoutingContext context, HttpResult answer, Buffer body) {
-    byte[] shared = answer.shared() == null ? null : answer.shared().array();
-    byte[] kept = shared == null ? null : GzipCache.find(shared);
-    if (kept != null) {
-      endCompressed(context, answer, Buffer.buffer(kept));
+  /** Sends the body compressed, from the cache if possible. A worker compresses a large one. */
+  private static void compress(RoutingContext context, HttpResult result, Buffer body) {
+    byte[] shared = result.shared() == null ? null : result.shared().array();
+    byte[] cached = shared == null ? null : GzipCache.find(shared);
+    if (cached != null) {
+      endCompressed(context, result, Buffer.buffer(cached));
     } else if (context.request().method() == HttpMethod.HEAD) {
-      // How long it would be is not worth finding out; HEAD need not say.
-      putCompressed(context, answer);
+      // HEAD may omit Content-Length, so skip the compression.
+      putCompressed(context, result);
       context.response().end();
     } else if (body.length() <= Workers.INLINE_BYTES_MAX) {
-      endCompressed(context, answer, Buffer.buffer(compress(body, shared)));
+      endCompressed(context, result, Buffer.buffer(compress(body, shared)));
     } else {
       context
           .vertx()
@@ -231,7 +231,7 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
                   return;
                 }
                 if (done.succeeded()) {
-                  endCompressed(context, answer, Buffer.buffer(done.result()));
+                  endCompressed(context, result, Buffer.buffer(done.result()));
                 } else {
                   end(context, body);
                 }
@@ -247,31 +247,31 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
     return compressed;
   }
 
-  private static void endCompressed(RoutingContext context, HttpResult answer, Buffer compressed) {
-    putCompressed(context, answer);
+  private static void endCompressed(RoutingContext context, HttpResult result, Buffer compressed) {
+    putCompressed(context, result);
     end(context, compressed);
   }
 
-  private static void putCompressed(RoutingContext context, HttpResult answer) {
+  private static void putCompressed(RoutingContext context, HttpResult result) {
     HttpServerResponse response = context.response();
     response.putHeader(HttpHeaderNames.CONTENT_ENCODING, ContentEncoding.GZIP);
-    if (answer.etag() >= 0) {
-      response.putHeader(HttpHeaderNames.ETAG, EntityTag.gzipText(answer.etag()));
+    if (result.etag() >= 0) {
+      response.putHeader(HttpHeaderNames.ETAG, EntityTag.gzipText(result.etag()));
     }
   }
 
-  /** Long enough for the client to read the answer before it is told that nobody listens. */
+  /** Long enough for the client to read the response before the connection is reset. */
   private static final long CLOSE_MILLIS = 200;
 
-  private static boolean leavesBodyUnread(HttpServerRequest request, HttpResult answer) {
-    return answer.status() == ErrorCode.BODY_TOO_LARGE.status()
-        || answer.status() == ErrorCode.BODY_TIMEOUT.status()
+  private static boolean leavesBodyUnread(HttpServerRequest request, HttpResult result) {
+    return result.status() == ErrorCode.BODY_TOO_LARGE.status()
+        || result.status() == ErrorCode.BODY_TIMEOUT.status()
         || Bodies.isChunked(request);
   }
 
-  private static void putHead(RoutingContext context, HttpResult answer) {
+  private static void putHead(RoutingContext context, HttpResult result) {
     HttpServerResponse response = context.response();
-    response.setStatusCode(answer.status());
+    response.setStatusCode(result.status());
     Call call = HttpCalls.find(context);
     if (call != null && call.hasRevealedSecret()) {
       response.putHeader(HttpHeaderNames.CACHE_CONTROL, "no-store");
@@ -279,23 +279,23 @@ public class HttpResultWriter implements ServerMessageBodyWriter<Record> {
     if (call != null && !call.waited().isZero()) {
       response.putHeader("Preference-Applied", "wait=" + call.waited().toSeconds());
     }
-    if (answer.revision() >= 0) {
-      response.putHeader(REVISION, Long.toString(answer.revision()));
+    if (result.revision() >= 0) {
+      response.putHeader(REVISION, Long.toString(result.revision()));
     }
-    if (answer.etag() >= 0) {
-      boolean isKnown = answer.status() == 304;
+    if (result.etag() >= 0) {
+      boolean isKnown = result.status() == 304;
       response.putHeader(
           HttpHeaderNames.ETAG,
-          isKnown ? EntityTag.known(context, answer.etag()) : EntityTag.text(answer.etag()));
+          isKnown ? EntityTag.known(context, result.etag()) : EntityTag.text(result.etag()));
       if (isKnown) {
         response.putHeader(HttpHeaderNames.VARY, HttpHeaderNames.ACCEPT_ENCODING);
       }
     }
-    String contentType = answer.contentType();
+    String contentType = result.contentType();
     if (contentType != null) {
       response.putHeader(HttpHeaderNames.CONTENT_TYPE, contentType);
     }
-    List<String> headers = answer.headers();
+    List<String> headers = result.headers();
     for (int i = 0; i + 1 < headers.size(); i += 2) {
       response.putHeader(headers.get(i), headers.get(i + 1));
     }

@@ -27,9 +27,8 @@ import java.util.Collection;
 import java.util.regex.Pattern;
 
 /**
- * JSON in and out. Strict on the way in: unknown or repeated fields, texts where numbers belong
- * (and the reverse), fractions for whole numbers and anything after the value are refused, with the
- * field's path.
+ * Encodes and strictly decodes JSON. Unknown or duplicate fields, strings for numbers (and the
+ * reverse), fractions for integers and trailing tokens are rejected with the field's path.
  */
 public final class Json {
   private static final ObjectMapper MAPPER =
@@ -58,13 +57,13 @@ public final class Json {
               JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
           .build();
 
-  /** How Jackson names a place within a message of its own; the source is never shown anyway. */
+  /** Matches a location in a Jackson error message, whose source is always redacted. */
   private static final Pattern SOURCE =
       Pattern.compile("\\[Source: [^\\]]*; line: (\\d+), column: (\\d+)\\]");
 
   private Json() {}
 
-  /** Encodes a record or map of ours; absent members are left out. */
+  /** Encodes a record or map, omitting null fields. */
   public static byte[] encode(Object value) {
     try {
       return MAPPER.writeValueAsBytes(value);
@@ -97,7 +96,7 @@ public final class Json {
   }
 
   /**
-   * Reads a part of a body that was read as a tree, as if it were a body.
+   * Decodes a subtree of a parsed body by the same rules.
    *
    * @throws ServiceException if it does not fit the record
    */
@@ -114,7 +113,7 @@ public final class Json {
     }
   }
 
-  /** The parser would find out about UTF-16 and UTF-32 by the zeros in them, and take them. */
+  /** Jackson would otherwise detect UTF-16 and UTF-32 by their zero bytes and accept them. */
   private static void requireUtf8(byte[] json) {
     boolean marked = json.length > 2 && json[0] == (byte) 0xEF && json[1] == (byte) 0xBB;
     for (byte b : json) {
@@ -179,7 +178,7 @@ public final class Json {
         ErrorCode.INVALID_JSON, "The request body is not valid UTF-8 JSON.");
   }
 
-  /** {@code metadata.zone}, {@code tags[2]}. */
+  /** Returns the field's path, such as {@code metadata.zone} or {@code tags[2]}. */
   private static String field(JsonMappingException error) {
     StringBuilder text = new StringBuilder();
     for (JsonMappingException.Reference step : error.getPath()) {
@@ -192,7 +191,7 @@ public final class Json {
     return SurrogateCheck.repaired(text.toString());
   }
 
-  /** What the field should have held. */
+  /** Describes the field's expected type. */
   private static String needed(JsonMappingException error) {
     Class<?> type = error instanceof MismatchedInputException wrong ? wrong.getTargetType() : null;
     if (error.getCause() instanceof InputCoercionException tooLarge) {
@@ -219,7 +218,7 @@ public final class Json {
     return Collection.class.isAssignableFrom(type) ? "an array" : "an object";
   }
 
-  /** Jackson's own words, unless they name our classes. */
+  /** Returns the first line of Jackson's message, unless it exposes class names. */
   private static String firstLine(JsonProcessingException error) {
     String line =
         SurrogateCheck.repaired(error.getOriginalMessage()).lines().findFirst().orElse("malformed");

@@ -9,15 +9,11 @@ import java.io.IOException;
 import java.io.StringWriter;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Any JSON within a body, kept as it was sent: numbers with all their digits, members in their
- * order. Only blanks are gone.
- */
+/** Raw JSON within a body. Preserves number precision and member order, but not whitespace. */
 @JsonDeserialize(using = JsonText.Reader.class)
 public record JsonText(String text) {
   public static final JsonText NULL = new JsonText("null");
 
-  /** Copies it from the body. */
   static final class Reader extends StdDeserializer<JsonText> {
     private static final long serialVersionUID = 1L;
 
@@ -40,7 +36,7 @@ public record JsonText(String text) {
       return NULL;
     }
 
-    /** What was not sent is not {@code null} either. */
+    /** Distinguishes a missing field from a JSON {@code null}. */
     @Override
     public @Nullable Object getAbsentValue(DeserializationContext context) {
       return null;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class MediaTypes {
   public static final String DEFAULT = Content.TYPE_DEFAULT;
 
-  /** What curl sends of itself with every body; nobody who writes a content means it. */
+  /** The default Content-Type of curl, which is never the intended type of stored content. */
   private static final String FORM = "application/x-www-form-urlencoded";
 
   private MediaTypes() {}
@@ -48,7 +48,7 @@ public final class MediaTypes {
   }
 
   /**
-   * Checks a media type, and keeps it as it is.
+   * Validates a media type and returns it trimmed.
    *
    * @throws ServiceException {@link ErrorCode#UNSUPPORTED_MEDIA_TYPE}
    */
@@ -62,9 +62,9 @@ public final class MediaTypes {
   }
 
   /**
-   * Demands that a body is of one of some types, with UTF-8 if it has a charset.
+   * Requires one of the types, and UTF-8 if there is a charset.
    *
-   * @param header in which the refusal lists the types, as {@code Accept-Patch}
+   * @param header the response header that lists the supported types, such as {@code Accept-Patch}
    * @throws ServiceException {@link ErrorCode#UNSUPPORTED_MEDIA_TYPE}
    */
   public static void require(@Nullable String sent, String header, String... types) {
@@ -73,7 +73,7 @@ public final class MediaTypes {
     }
   }
 
-  /** As {@link #require}; but a body without a type, or with that of a form, is taken for one. */
+  /** Like {@link #require}, but also accepts a missing type, {@link #DEFAULT} or curl's default. */
   public static void requireUnlessDefault(@Nullable String sent, String... types) {
     if (!ofContent(sent).equals(DEFAULT) && !isOneOf(ofContent(sent), types)) {
       throw unsupported(sent, types);

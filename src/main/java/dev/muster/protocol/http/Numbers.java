@@ -1,10 +1,10 @@
 package dev.muster.protocol.http;
 
-/** Whole numbers in requests: ASCII digits, nothing else. */
+/** Parses non-negative integers in requests. Only ASCII digits are allowed. */
 public final class Numbers {
   private Numbers() {}
 
-  /** The number; -1 if the text is none or does not fit. */
+  /** Returns the number, or -1 if it is malformed or overflows. */
   public static long whole(String text) {
     if (text.isEmpty() || text.length() > 19) {
       return -1;

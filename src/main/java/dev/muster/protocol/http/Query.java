@@ -17,8 +17,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The query parameters of a request, read strictly: what a resource does not know is refused, so
- * that a mistyped {@code limt=10} is an error and not another answer than the one asked for.
+ * A request's query parameters. Unknown ones are rejected, so that a typo such as {@code limt=10}
+ * does not silently change the response.
  */
 public final class Query {
   public static final String CONSISTENCY = "consistency";
@@ -34,7 +34,7 @@ public final class Query {
     this.values = values;
   }
 
-  /** All of these names. */
+  /** Returns the union of the sets. */
   @SafeVarargs
   public static Set<String> names(Set<String>... some) {
     Set<String> all = new TreeSet<>();
@@ -45,9 +45,9 @@ public final class Query {
   }
 
   /**
-   * Reads the parameters.
+   * Parses the query string.
    *
-   * @param known the names that the resource knows
+   * @param known the parameters that the resource supports
    */
   public static Query of(RoutingContext context, Set<String> known) {
     String raw = context.request().query();
@@ -82,8 +82,7 @@ public final class Query {
   }
 
   /**
-   * One parameter of a raw query, ahead of {@link #of}, which refuses what this one overlooks: what
-   * is unknown, and what was sent more than once.
+   * Reads one parameter early. Unlike {@link #of}, this ignores unknown and repeated parameters.
    */
   public static String peek(@Nullable String raw, String name, String otherwise) {
     if (raw == null || raw.isEmpty()) {
@@ -98,7 +97,7 @@ public final class Query {
     return otherwise;
   }
 
-  /** A raw query that {@link #peek} can read; null if there is none. */
+  /** Returns the raw query for {@link #peek}, or null if it is empty or malformed. */
   public static @Nullable String ifReadable(@Nullable String raw) {
     try {
       return raw == null || decode(raw).isEmpty() ? null : raw;
@@ -107,12 +106,10 @@ public final class Query {
     }
   }
 
-  /** The parameter's value; absent if it was not sent. */
   public @Nullable String text(String name) {
     return values.get(name);
   }
 
-  /** All that were sent, by name. */
   public Map<String, String> all() {
     return Collections.unmodifiableMap(values);
   }
@@ -121,7 +118,7 @@ public final class Query {
     return values.getOrDefault(name, otherwise);
   }
 
-  /** A switch: {@code ?force}, {@code ?force=true}, {@code ?force=false}. */
+  /** Parses a boolean: {@code ?force}, {@code ?force=true} or {@code ?force=false}. */
   public boolean flag(String name) {
     String value = values.get(name);
     if (value == null || value.equals("false")) {
@@ -133,7 +130,7 @@ public final class Query {
     throw ServiceException.invalidParameter(name, "must be true or false");
   }
 
-  /** A whole number within bounds, both included. */
+  /** Parses an integer within inclusive bounds. */
   public long number(String name, long otherwise, long min, long max) {
     String value = values.get(name);
     if (value == null) {
@@ -147,7 +144,7 @@ public final class Query {
     return number;
   }
 
-  /** A time that was sent, in milliseconds since the epoch. */
+  /** Parses a required timestamp into epoch milliseconds. */
   public long millis(String name) {
     try {
       return OffsetDateTime.parse(text(name, "")).toInstant().toEpochMilli();

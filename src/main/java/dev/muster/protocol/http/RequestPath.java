@@ -19,12 +19,12 @@ import java.util.List;
  * @param segments decoded, the first is {@code api}
  */
 public record RequestPath(List<String> segments) {
-  /** Letters by their category, of which nothing is seen. */
+  /** Hangul fillers, which are invisible although Unicode classifies them as letters. */
   private static final String FILLERS = "\u115F\u1160\u3164\uFFA0";
 
   private static final String KEY = RequestPath.class.getName();
 
-  /** The path as the {@link RequestGate} has read it. */
+  /** Returns the path attached to the request, or else parses it. */
   public static RequestPath of(RoutingContext context) {
     RequestPath path = context.get(KEY);
     return path == null ? parse(context.request().path()) : path;
@@ -35,9 +35,9 @@ public record RequestPath(List<String> segments) {
   }
 
   /**
-   * Reads a raw path.
+   * Parses a raw path.
    *
-   * @throws ServiceException saying what is wrong with it
+   * @throws ServiceException if it is malformed
    */
   public static RequestPath parse(String raw) {
     List<String> segments = new ArrayList<>(8);
@@ -126,8 +126,8 @@ public record RequestPath(List<String> segments) {
   }
 
   /**
-   * Refuses what is not seen: characters that only format (those that reverse the order of text
-   * among them), separators of lines, and fillers. Two names that look the same would be two.
+   * Rejects format characters (including bidi overrides), line separators and fillers. They are
+   * invisible, so different names could look identical.
    */
   private static String visible(String segment) {
     segment

@@ -21,20 +21,18 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Reads requests of HTTP/1, and does not let go what cannot be read: Vert.x would answer that with
- * a bare status before any handler of ours sees it. Here it becomes a request that {@link
- * RequestGate} answers with a problem, in its turn after those before it; what follows it on the
- * connection is thrown away.
+ * Decodes HTTP/1 requests. Vert.x would reject a malformed one with a bare status before any
+ * handler runs. This decoder substitutes a placeholder request, which {@link RequestGate} rejects
+ * with problem details in pipeline order. Later input on the connection is discarded.
  *
- * <p>A body whose length is told both ways, or in another coding than plain chunks, is not read
- * either. Netty would go on by its own idea of where the body ends, and a proxy before us that had
- * another would see the next request begin elsewhere. Nor is a request with two hosts (RFC 9112,
- * 3.2), for a proxy may have gone by the other.
+ * <p>To prevent request smuggling, it also rejects what a proxy could interpret differently from
+ * Netty: both length headers, a transfer coding other than chunked, or two Host headers (RFC 9112,
+ * 3.2).
  */
 final class StrictRequestDecoder extends VertxHttpRequestDecoder {
   /**
-   * The header that stands in a request that takes the place of an unreadable one: the name of the
-   * {@link ErrorCode}. Its name is another one in each process, so that no client can send it.
+   * The header that carries a placeholder request's {@link ErrorCode}. Its name is random per
+   * process, so clients cannot forge it.
    */
   static final String UNREADABLE = "Muster-Unreadable-" + UUID.randomUUID();
 
@@ -60,7 +58,7 @@ final class StrictRequestDecoder extends VertxHttpRequestDecoder {
     }
   }
 
-  /** Netty asks this when it has read the headers, before it decides how to read the body. */
+  /** Netty calls this after reading the headers and before choosing how to read the body. */
   @Override
   protected boolean isContentAlwaysEmpty(HttpMessage message) {
     HttpHeaders headers = message.headers();

@@ -13,31 +13,30 @@ import jakarta.inject.Singleton;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts a {@link StrictRequestDecoder} into each connection of the HTTP server. Quarkus has no hook
- * for requests that cannot be read (it never calls Vert.x' {@code invalidRequestHandler}), so this
- * is Netty's: an extension found as a service, switched on by a system property that {@code
- * dev.muster.boot.Main} sets.
+ * Installs a {@link StrictRequestDecoder} on each HTTP connection. Quarkus has no hook for
+ * malformed requests (it never calls Vert.x' {@code invalidRequestHandler}), so this is a Netty
+ * extension, loaded as a service and enabled by a system property that {@code dev.muster.boot.Main}
+ * sets.
  *
- * <p>A server that speaks HTTP/1 only has its decoder from the beginning. One that speaks HTTP/2
- * too adds it when the first bytes of a connection have shown which it is; those bytes pass here on
- * their way to it.
+ * <p>An HTTP/1-only server has its decoder from the start. With HTTP/2 enabled, the decoder is
+ * added once the first bytes identify the protocol, and is replaced before they reach it.
  */
 public final class StrictRequests extends ChannelInitializerExtension {
   private static final String DECODER = "httpDecoder";
 
-  /** Of this process's HTTP server; absent until it is about to start. */
+  /** Null until the HTTP server is about to start. */
   private static volatile @Nullable HttpServerOptions options;
 
-  /** Netty makes it, by the name in {@code META-INF/services}. */
+  /** Called by Netty through {@code META-INF/services}. */
   public StrictRequests() {}
 
-  /** What the server was configured with; the defaults before it starts. */
+  /** Returns the server's options, or the defaults before it starts. */
   static HttpServerOptions limits() {
     HttpServerOptions known = options;
     return known == null ? new HttpServerOptions() : known;
   }
 
-  /** Tells the limits that the server was configured with. */
+  /** Captures the server's options. */
   @Singleton
   public static class Limits implements HttpServerOptionsCustomizer {
     @Override
@@ -53,7 +52,7 @@ public final class StrictRequests extends ChannelInitializerExtension {
 
   @Override
   public void postInitializeServerChildChannel(Channel connection) {
-    // An initializer after Vert.x' own, so that what it adds comes behind what that one has added.
+    // Runs after Vert.x' initializer, so this handler is added after Vert.x' handlers.
     connection
         .pipeline()
         .addLast(
@@ -65,7 +64,7 @@ public final class StrictRequests extends ChannelInitializerExtension {
             });
   }
 
-  /** Replaces the decoder: at once, or with the first bytes if it is not there before. */
+  /** Replaces the decoder immediately or, if there is none yet, on the first read. */
   private static final class Replacement extends ChannelInboundHandlerAdapter {
     @Override
     public void handlerAdded(ChannelHandlerContext context) {

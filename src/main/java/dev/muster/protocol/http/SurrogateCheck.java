@@ -13,13 +13,13 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses texts with half of a surrogate pair, such as {@code U+D800} alone: JSON can escape one,
- * but UTF-8 has no bytes for it, and strict readers refuse whatever it is served back in.
+ * Rejects strings with an unpaired surrogate, such as {@code U+D800}. JSON can escape one, but
+ * UTF-8 cannot encode it, and strict parsers would reject any response that contains it.
  */
 public final class SurrogateCheck {
   private SurrogateCheck() {}
 
-  /** A text or a key that is none; its path is the field's. */
+  /** An unpaired surrogate in a string or key. Carries the field's path. */
   static final class BrokenException extends JsonMappingException {
     private static final long serialVersionUID = 1L;
 
@@ -36,7 +36,7 @@ public final class SurrogateCheck {
         .addKeyDeserializer(String.class, new Keys());
   }
 
-  /** With {@code ?} for what is broken, to show it to whoever sent it. */
+  /** Replaces unpaired surrogates with {@code ?}, for error messages. */
   public static String repaired(String text) {
     return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
   }

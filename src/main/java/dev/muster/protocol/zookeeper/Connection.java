@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class Connection implements ZnodeClient {
   private static final Logger LOG = Logger.getLogger(Connection.class);
 
-  /** A busy client's signs of life are passed on no more often. */
+  /** The minimum interval between the session heartbeats forwarded for a client. */
   private static final long TELL_MILLIS = 200;
 
   private final ServerContext server;
@@ -43,13 +43,13 @@ final class Connection implements ZnodeClient {
   private volatile long heardAtMillis;
   private long toldAtMillis;
 
-  /** Until something is known that the next request may depend on. */
+  /** Set while waiting for a result that the next request may depend on. */
   private boolean isWaiting;
 
   private boolean isPaused;
   private volatile boolean isClosed;
 
-  /** For the sweeper alone. */
+  /** Used only by the sweeper. */
   private boolean seemedLost;
 
   Connection(ServerContext server, NetSocket socket, Context context, long nowMillis) {
@@ -66,12 +66,12 @@ final class Connection implements ZnodeClient {
     this.caller = server.znodes().connect(address(), certificate);
   }
 
-  /** Of the client, with its port. */
+  /** Returns the client's address and port. */
   String remote() {
     return socket.remoteAddress().toString();
   }
 
-  /** Of the client, without a zone. */
+  /** Returns the client's IP address without an IPv6 zone. */
   String address() {
     String address = socket.remoteAddress().hostAddress();
     int zone = address.indexOf('%');
@@ -79,19 +79,19 @@ final class Connection implements ZnodeClient {
   }
 
   /**
-   * Whether it was begun without a majority, and so ends when there is one. Its session is in no
-   * log.
+   * Returns whether the connection was opened without a quorum. If so, its session is not
+   * replicated, and it closes when the quorum returns.
    */
   boolean isReadOnly() {
     return isReadOnly;
   }
 
-  /** How many requests have come. */
+  /** Returns the number of requests received. */
   long received() {
     return requests.received();
   }
 
-  /** How many answers it was sent, or is about to be. */
+  /** Returns the number of responses sent or queued. */
   long sent() {
     return out.answers();
   }
@@ -104,15 +104,15 @@ final class Connection implements ZnodeClient {
     return heardAtMillis;
   }
 
-  // ---- what arrives
+  // ---- input
 
   void received(Buffer data) {
     if (isClosed) {
-      return; // it may take a while to be so
+      return; // Data can arrive while the socket is closing.
     }
     frames.add(data);
     ZnodeSession now = session;
-    if (now != null) { // the greeting has so long as a whole, however it trickles in
+    if (now != null) { // A partial handshake does not extend its deadline.
       heardAtMillis = server.nowMillis();
       if (heardAtMillis - toldAtMillis >= TELL_MILLIS) {
         toldAtMillis = heardAtMillis;
@@ -146,14 +146,14 @@ final class Connection implements ZnodeClient {
     throttle();
   }
 
-  /** Whether the client has to wait, or to read, before it is listened to again. */
+  /** Returns whether reading must pause until requests complete or responses drain. */
   private boolean isBusy() {
     return isWaiting
         || pipeline.size() >= ZooKeeperLimits.OUTSTANDING_MAX
         || out.size() >= ZooKeeperLimits.UNSENT_BYTES_MAX;
   }
 
-  /** Whether to answer more. Events do not count: some of them wait for an answer. */
+  /** Returns whether more responses fit. Queued events do not count: they may wait for one. */
   private boolean hasCapacity() {
     return out.readyBytes() < ZooKeeperLimits.UNSENT_BYTES_MAX;
   }
@@ -166,12 +166,12 @@ final class Connection implements ZnodeClient {
   }
 
   private boolean isWord(byte @Nullable [] first) {
-    String answer =
+    String response =
         first == null ? null : server.words().answer(new String(first, StandardCharsets.US_ASCII));
-    if (answer == null) {
+    if (response == null) {
       return false;
     }
-    out.raw(answer.getBytes(StandardCharsets.UTF_8));
+    out.raw(response.getBytes(StandardCharsets.UTF_8));
     closeAfterResponses();
     return true;
   }
@@ -191,7 +191,7 @@ final class Connection implements ZnodeClient {
       return;
     }
     if (opened == null) {
-      close(); // there is no majority, or this node is behind: another one may do better
+      close(); // No quorum, or this node is behind. The client tries another node.
       return;
     }
     out.raw(handshake.response(opened, isReadOnly));
@@ -211,7 +211,7 @@ final class Connection implements ZnodeClient {
     return caller;
   }
 
-  /** Takes the next request only after something that takes time, and is known then. */
+  /** Pauses request processing until the future completes, and disconnects if it fails. */
   void waitFor(CompletableFuture<?> known, Runnable then) {
     isWaiting = true;
     var unused =
@@ -221,7 +221,7 @@ final class Connection implements ZnodeClient {
                     now -> {
                       isWaiting = false;
                       if (failed != null) {
-                        close(); // another node may do better
+                        close(); // The client tries another node.
                       } else if (!isClosed) {
                         then.run();
                         readOn();
@@ -235,7 +235,7 @@ final class Connection implements ZnodeClient {
     return now == null ? 0 : now.id();
   }
 
-  // ---- what is sent
+  // ---- output
 
   @Override
   public void onEvent(long revision, WatchEvent event) {
@@ -243,7 +243,7 @@ final class Connection implements ZnodeClient {
     wake();
   }
 
-  /** Has answers sent, and the next requests read, on the event loop. Any thread. */
+  /** Schedules sending responses and reading more requests on the event loop. Thread-safe. */
   private void wake() {
     if (isAwake.compareAndSet(false, true)) {
       context.runOnContext(
@@ -272,40 +272,40 @@ final class Connection implements ZnodeClient {
             "Disconnected %s because it is not reading its responses", socket.remoteAddress());
         close();
       }
-      return; // the drain handler goes on
+      return; // The drain handler resumes.
     }
     Buffer waiting = out.take(pipeline.isIdle());
     if (waiting != null) {
       var unused = socket.write(waiting);
       if (pipeline.isReady()) {
-        wake(); // there is room for more answers now
+        wake(); // More responses fit now.
       }
     }
   }
 
-  /** The socket takes more again. */
+  /** Called when the socket is writable again. */
   void drained() {
     flush();
     readOn();
   }
 
-  // ---- the end
+  // ---- closing
 
   @Override
   public void onEventsLost() {
-    isClosed = true; // at once: no answer may tell of the state that the events led to
+    isClosed = true; // Immediately: no response may expose the state after the lost events.
     closeSoon();
   }
 
-  /** A bug: its request would stay without an answer, and those behind it too. Any thread. */
+  /** Disconnects after a bug, which would block this and all later responses. Thread-safe. */
   private void failed(RuntimeException unexpected) {
     LOG.errorf(unexpected, "Disconnected %s because a request failed unexpectedly", remote());
     closeSoon();
   }
 
   /**
-   * Whether the connection speaks for its session no more, for the second time that this is asked:
-   * an answer may have been on its way.
+   * Returns whether the connection has not held its session for two consecutive checks. After just
+   * one, a response may still be in flight.
    */
   boolean hasLostItsSession() {
     ZnodeSession now = session;
@@ -318,12 +318,12 @@ final class Connection implements ZnodeClient {
     return isLost && wasLost;
   }
 
-  /** From any thread. */
+  /** Schedules {@link #close} from any thread. */
   void closeSoon() {
     context.runOnContext(now -> close());
   }
 
-  /** As soon as the client was sent what is ready. */
+  /** Closes once the queued responses and events are written. */
   void closeAfterResponses() {
     Buffer last = out.take(true);
     isClosed = true;
@@ -334,14 +334,14 @@ final class Connection implements ZnodeClient {
     }
   }
 
-  /** The socket is closed, by whomever. */
+  /** Called when either side has closed the socket. */
   void ended() {
     isClosed = true;
     requests.abandon();
     server.left(this);
   }
 
-  /** At once: the socket's own end would wait until the client has read all that is under way. */
+  /** Closes immediately. The socket's own close would wait for pending writes. */
   void close() {
     isClosed = true;
     var unused = ((NetSocketInternal) socket).channelHandlerContext().close();

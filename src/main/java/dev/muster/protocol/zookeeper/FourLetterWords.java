@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers the words of four letters that ZooKeeper's operators, and their tools, send instead of a
- * connection's first frame. The texts are laid out as there, for they are read by programs.
+ * ZooKeeper's four-letter commands, which are sent instead of a handshake. Tools parse the output,
+ * so it follows ZooKeeper's format.
  *
  * @see <a href="https://zookeeper.apache.org/doc/r3.9.3/zookeeperAdmin.html#sc_4lw">The four letter
  *     words</a>
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class FourLetterWords {
   private static final String EVERY = "*";
 
-  /** Tools want to see one that they know. */
+  /** Tools expect a known ZooKeeper version. */
   private static final String VERSION = "3.9.0-muster-" + Version.CURRENT;
 
   private static final Set<String> KNOWN =
@@ -39,18 +39,18 @@ final class FourLetterWords {
     this.server = server;
   }
 
-  /** Whether something can be allowed. */
+  /** Returns whether this is a valid allowlist entry. */
   static boolean isKnown(String word) {
     return KNOWN.contains(word) || word.equals(EVERY);
   }
 
-  /** The answer; absent if this is not a word, but the length of a frame. */
+  /** Returns the command's output, or null if the bytes should be read as a frame length. */
   @Nullable String answer(String word) {
     if (!KNOWN.contains(word)) {
       return null;
     }
     Set<String> allowed = server.settings().words();
-    // By isro, clients of a read-only server look for another one.
+    // Clients of a read-only server use isro to find a writable one.
     boolean isNeeded = word.equals("isro") && server.settings().readOnlyMode();
     if (!isNeeded && !allowed.contains(word) && !allowed.contains(EVERY)) {
       return word + " is not executed because it is not in the whitelist.\n";

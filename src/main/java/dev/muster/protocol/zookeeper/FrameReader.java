@@ -6,9 +6,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Cuts what arrives on a connection into frames, each behind its length. Not for several threads.
- */
+/** Splits a connection's input into length-prefixed frames. Not thread-safe. */
 final class FrameReader {
   private static final int KEPT_BYTES = 64 << 10;
 
@@ -18,7 +16,7 @@ final class FrameReader {
   private int end;
 
   /**
-   * @param bytesMax of one frame
+   * @param bytesMax the maximum frame length
    */
   FrameReader(int bytesMax) {
     this.bytesMax = bytesMax;
@@ -41,7 +39,7 @@ final class FrameReader {
     end += length;
   }
 
-  /** The first four bytes that wait, where no frame was read yet; absent if there are fewer. */
+  /** Peeks at the next four bytes, or returns null if fewer are buffered. */
   byte @Nullable [] firstFour() {
     return end - start < Integer.BYTES
         ? null
@@ -49,9 +47,9 @@ final class FrameReader {
   }
 
   /**
-   * The next frame, valid until more is {@linkplain #add added}; absent if it is not whole yet.
+   * Returns the next frame, valid until the next {@link #add}, or null if it is incomplete.
    *
-   * @throws IOException if its length cannot be right
+   * @throws IOException if its length is out of range
    */
   @Nullable ByteArrayInputStream next() throws IOException {
     if (end - start < Integer.BYTES) {

@@ -11,12 +11,12 @@ import org.apache.jute.OutputArchive;
 import org.apache.jute.Record;
 
 /**
- * A client's first frame: it wants a session, or to go on with the one that it has.
+ * A client's first frame, which opens or resumes a session.
  *
- * @param seen the newest revision that the client knows of; it is never shown anything older
- * @param session 0 for a new one
- * @param knowsReadOnly whether the client speaks of read-only servers; very old ones do not
- * @param canBeReadOnly whether it is content with one
+ * @param seen the client's last zxid; it is never served an older state
+ * @param session 0 for a new session
+ * @param knowsReadOnly whether the frame has the read-only flag, which very old clients omit
+ * @param canBeReadOnly whether the client accepts a read-only server
  */
 record Handshake(
     long seen,
@@ -70,7 +70,7 @@ record Handshake(
     }
   }
 
-  /** Opens the session, or takes it over. Fails where another node may do better. */
+  /** Opens or resumes the session. Fails if the client should try another node. */
   CompletableFuture<ZnodeSession> open(ServerContext server, String address, boolean isReadOnly) {
     if (isReadOnly && (!canBeReadOnly || session != 0)) {
       // An existing session may have expired, and its client would not find out.

@@ -10,9 +10,7 @@ import org.apache.zookeeper.proto.ErrorResponse;
 import org.apache.zookeeper.proto.MultiHeader;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Several operations, or their results, on the wire: each behind a header, and one more at the end.
- */
+/** The wire format of a multi: a header before each operation or result, then an end header. */
 final class MultiRecord {
   private static final MultiHeader END = new MultiHeader(-1, true, -1);
 
@@ -21,7 +19,7 @@ final class MultiRecord {
   /**
    * The result of one operation.
    *
-   * @param type of {@link OpCode}; {@link OpCode#ERROR} for one that did not happen
+   * @param type its {@link OpCode}, or {@link OpCode#ERROR} if it failed or was not applied
    */
   record Result(int type, int error, @Nullable Record body) {
     static Result error(int code) {
@@ -30,10 +28,10 @@ final class MultiRecord {
   }
 
   /**
-   * Reads operations.
+   * Decodes the operations.
    *
-   * @param writes whether all of them are to change something, or none
-   * @throws IOException if they are malformed, or others
+   * @param writes true to allow only writes, false to allow only reads
+   * @throws IOException if an operation is malformed or not allowed
    */
   static List<Operation> read(InputArchive in, boolean writes) throws IOException {
     List<Operation> operations = new ArrayList<>();
@@ -51,7 +49,7 @@ final class MultiRecord {
     return operations;
   }
 
-  /** Results as the body of an answer. */
+  /** Returns the response body for the results. */
   static Record of(List<Result> results) {
     return new Record() {
       @Override

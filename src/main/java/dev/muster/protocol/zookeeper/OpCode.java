@@ -1,6 +1,6 @@
 package dev.muster.protocol.zookeeper;
 
-/** What can be asked, by the numbers of the protocol ({@code ZooDefs.OpCode} there). */
+/** Request types, as in ZooKeeper's {@code ZooDefs.OpCode}. */
 final class OpCode {
   static final int ERROR = -1;
   static final int CLOSE_SESSION = -11;

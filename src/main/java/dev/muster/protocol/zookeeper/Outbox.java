@@ -13,9 +13,8 @@ import org.apache.zookeeper.proto.ReplyHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client is about to be sent: answers and events in frames, each behind its length, in the
- * order of their revisions. So an event waits while the client has writes under way that may have
- * been done before. Any thread.
+ * Buffers a client's responses and events as length-prefixed frames, in revision order. An event is
+ * held back while the client has writes in flight that may precede it. Thread-safe.
  */
 final class Outbox {
   private final Frames frames = new Frames();
@@ -26,13 +25,13 @@ final class Outbox {
 
   private record Event(long revision, Bytes frame) {}
 
-  /** Adds an event, behind those of earlier revisions. */
+  /** Queues an event. Must be called in revision order. */
   synchronized void event(long revision, byte[] frame) {
     events.add(new Event(revision, Bytes.wrap(frame)));
     eventBytes += frame.length;
   }
 
-  /** Has events sent up to a revision, before whatever comes now. */
+  /** Moves the events up to and including a revision to the send buffer. */
   synchronized void release(long revision) {
     for (Event first = events.peek();
         first != null && first.revision <= revision;
@@ -43,7 +42,7 @@ final class Outbox {
     }
   }
 
-  /** Adds an answer, behind all events that led to it. */
+  /** Adds a response, after all events up to its zxid. */
   synchronized void answer(int xid, long zxid, int error, @Nullable Record body) {
     release(zxid);
     answers++;
@@ -63,15 +62,15 @@ final class Outbox {
     return answers;
   }
 
-  /** Adds bytes as they are. */
+  /** Adds bytes without framing them. */
   synchronized void raw(byte[] bytes) {
     frames.write(bytes, 0, bytes.length);
   }
 
   /**
-   * Takes what can be sent; absent if there is nothing.
+   * Drains the send buffer, or returns null if it is empty.
    *
-   * @param allEvents whether no answer can come that belongs before one of them
+   * @param allEvents whether to release all events, because no pending response can precede them
    */
   synchronized @Nullable Buffer take(boolean allEvents) {
     if (allEvents) {
@@ -85,7 +84,7 @@ final class Outbox {
     return taken;
   }
 
-  /** Of what can be sent now. */
+  /** Returns the size of the send buffer, excluding held-back events. */
   synchronized int readyBytes() {
     return frames.size();
   }
@@ -94,7 +93,7 @@ final class Outbox {
     return frames.size() + eventBytes;
   }
 
-  /** One frame that holds a record; for those that have no header, or go to many. */
+  /** Encodes a standalone frame, for messages that have no header or go to many clients. */
   static byte[] encode(Record... records) {
     Frames frame = new Frames();
     int start = frame.begin();
@@ -112,7 +111,7 @@ final class Outbox {
   private static final class Frames extends ByteArrayOutputStream {
     private static final int KEPT_BYTES = 64 << 10;
 
-    /** Gives back what a large answer took. */
+    /** Shrinks the buffer after a large response. */
     @Override
     public synchronized void reset() {
       super.reset();
@@ -121,7 +120,7 @@ final class Outbox {
       }
     }
 
-    /** Leaves room for the length. */
+    /** Reserves the length prefix. */
     int begin() {
       int start = count;
       write(new byte[Integer.BYTES], 0, Integer.BYTES);

@@ -6,36 +6,35 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers one client's requests in the order in which they came, however long each takes. Writes
- * are on their way together, but not past a request that has to see the newest state when its turn
- * comes: it would see what was asked for later. All but {@link Turn#ready} is called on the
- * connection's event loop.
+ * Sends one client's responses in request order. Writes are pipelined, but never overtake a
+ * barrier: a request that reads the latest state, and would otherwise see later writes. Everything
+ * except {@link Turn#ready} runs on the connection's event loop.
  */
 final class Pipeline {
   private final Runnable wake;
   private final ServerStats figures;
 
-  /** What is on its way, or waits to be answered. */
+  /** Requests that are in flight or waiting to respond. */
   private final Deque<Turn> turns = new ArrayDeque<>();
 
-  /** What comes behind a read that waits. */
+  /** Requests held back by a barrier. */
   private final Deque<Turn> later = new ArrayDeque<>();
 
-  /** How many wait, or are on their way, that no later write may overtake. */
+  /** The number of barriers in {@link #turns}. */
   private int barriers;
 
-  /** How many of those in turn take time. */
+  /** The number of asynchronous requests in {@link #turns}. */
   private int started;
 
   /**
-   * @param wake has {@link #proceed} called soon; from any thread
+   * @param wake schedules {@link #proceed}; must be thread-safe
    */
   Pipeline(Runnable wake, ServerStats figures) {
     this.wake = wake;
     this.figures = figures;
   }
 
-  /** Begins what takes time, and says by {@link Turn#ready} when it is done. */
+  /** Starts an asynchronous request, and calls {@link Turn#ready} when it completes. */
   interface Start {
     void begin(Turn turn);
   }
@@ -54,21 +53,21 @@ final class Pipeline {
       this.answer = answer;
     }
 
-    /** The request can be answered, when all before it are. Any thread. */
+    /** Sets the response, which is sent after all earlier ones. Thread-safe. */
     void ready(Runnable newAnswer) {
       answer = newAnswer;
       wake.run();
     }
   }
 
-  /** A request that is answered from what is there when all before it are answered. */
+  /** Queues a read of the latest state, which is a barrier to later writes. */
   void read(Runnable answer) {
     read(true, answer);
   }
 
   /**
-   * As {@link #read}, for one that later writes may overtake, since it can be answered from how
-   * things were before them: see {@link #isOvertaken}.
+   * Queues a read that later writes may overtake, because it can use an earlier snapshot. See
+   * {@link #isOvertaken}.
    */
   void readAside(Runnable answer) {
     read(false, answer);
@@ -83,17 +82,17 @@ final class Pipeline {
     }
   }
 
-  /** Whether requests that came after the one that is being answered are on their way. */
+  /** Returns whether requests after the current one are already in flight. */
   boolean isOvertaken() {
     return started > 0;
   }
 
-  /** A request that takes time, such as a write. */
+  /** Queues an asynchronous request, such as a write. */
   void write(Start start) {
     add(new Turn(false, start, null));
   }
 
-  /** As {@link #write}, for one that tells how things are: no later write may have happened. */
+  /** Like {@link #write}, but a barrier: the response must not reflect later writes. */
   void sync(Start start) {
     add(new Turn(true, start, null));
   }
@@ -120,10 +119,7 @@ final class Pipeline {
     }
   }
 
-  /**
-   * Answers what can be answered as long as there is room for it, and begins what had to wait for
-   * that.
-   */
+  /** Sends completed responses while there is capacity, and starts the requests they blocked. */
   void proceed(BooleanSupplier hasRoom) {
     for (Turn first = turns.peek(); first != null && hasRoom.getAsBoolean(); first = turns.peek()) {
       Runnable answer = first.answer;
@@ -142,20 +138,19 @@ final class Pipeline {
     }
   }
 
-  /** Nobody waits for the answers any more. */
+  /** Drops all pending requests after a disconnect. */
   void abandon() {
     figures.outstanding(-size());
     turns.clear();
     later.clear();
   }
 
-  /** Whether {@link #proceed} has something to answer. */
+  /** Returns whether {@link #proceed} has a response to send. */
   boolean isReady() {
     Turn first = turns.peek();
     return first != null && first.answer != null;
   }
 
-  /** Whether nothing is on its way. */
   boolean isIdle() {
     return turns.isEmpty() && later.isEmpty();
   }

@@ -29,8 +29,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what one client asks for, has it done by the part that knows how, and answers in order. On
- * the connection's event loop, but for the completion of writes.
+ * Decodes and dispatches one client's requests, and responds in order. Runs on the connection's
+ * event loop, except for the completion of writes.
  */
 final class Requests {
   private static final Logger LOG = Logger.getLogger(Requests.class);
@@ -43,16 +43,16 @@ final class Requests {
 
   private final AtomicLong received = new AtomicLong();
 
-  /** The newest revision that the client has heard of. */
+  /** The newest revision sent in a response. */
   private long lastZxid;
 
-  /** It has ended its session, and that waits for answers before. */
+  /** Set while a closeSession request waits for earlier responses. */
   private boolean isLeaving;
 
   /** Set after an unknown opcode. Later requests would get no response, so they must not run. */
   private boolean isClosing;
 
-  /** The newest state that answers came from, as long as other requests wait. */
+  /** The newest snapshot that a response used. Retained only while requests are pending. */
   private @Nullable ZnodeSnapshot lastSnapshot;
 
   Requests(ServerContext server, Connection connection, Outbox out, Pipeline pipeline) {
@@ -63,9 +63,9 @@ final class Requests {
   }
 
   /**
-   * Takes one request.
+   * Handles one request.
    *
-   * @throws IOException if it is none; then the connection is of no use
+   * @throws IOException if its header is malformed, which makes the connection unusable
    */
   void take(ByteArrayInputStream frame) throws IOException {
     if (isClosing) {
@@ -86,7 +86,7 @@ final class Requests {
     }
   }
 
-  /** How many have come. Any thread. */
+  /** Returns the number of requests received. Thread-safe. */
   long received() {
     return received.get();
   }
@@ -96,7 +96,7 @@ final class Requests {
       pipeline.read(() -> answer(xid, KeeperCode.NOT_READ_ONLY, null));
       return;
     }
-    if (Operation.isWrite(type) && type != OpCode.CHECK) { // which is only for multi
+    if (Operation.isWrite(type) && type != OpCode.CHECK) { // CHECK is valid only in a multi.
       write(xid, List.of(Operation.read(type, in)), false);
       return;
     }
@@ -121,7 +121,7 @@ final class Requests {
       case OpCode.MULTI -> write(xid, MultiRecord.read(in, true), true);
       case OpCode.SYNC -> sync(xid, Jute.read(new SyncRequest(), in).getPath());
       case OpCode.AUTH -> authenticate(xid, Jute.read(new AuthPacket(), in));
-      case OpCode.SASL -> answerAside(xid, KeeperCode.OK, new SetSASLResponse()); // not set up
+      case OpCode.SASL -> answerAside(xid, KeeperCode.OK, new SetSASLResponse()); // Unsupported.
       case OpCode.WHO_AM_I ->
           pipeline.read(
               () -> answer(xid, KeeperCode.OK, Jute.whoAmI(connection.caller().whoAmI())));
@@ -141,19 +141,19 @@ final class Requests {
         });
   }
 
-  /** Answers in turn, from the newest state. */
+  /** Responds with the latest revision. */
   private void answer(int xid, int error, @Nullable Record body) {
     answer(xid, server.view().snapshot(), error, body);
   }
 
   /**
-   * Answers in turn.
+   * Queues a response.
    *
-   * @param from how things are that the answer shows; absent if it shows nothing of them
+   * @param from the snapshot that the response reflects, or null if it exposes no state
    */
   private void answer(int xid, @Nullable ZnodeSnapshot from, int error, @Nullable Record body) {
     if (from != null) {
-      lastSnapshot = pipeline.isIdle() ? null : newer(from, lastSnapshot); // old states take memory
+      lastSnapshot = pipeline.isIdle() ? null : newer(from, lastSnapshot); // Frees memory.
       lastZxid = Math.max(lastZxid, from.revision());
     }
     out.answer(xid, lastZxid, error, body);
@@ -163,19 +163,19 @@ final class Requests {
     return other == null || other.revision() < one.revision() ? one : other;
   }
 
-  /** Answers what has nothing to do with the tree, and so with no revision. */
+  /** Responds with zxid 0, for requests that do not involve the tree. */
   private void answerAside(int xid, int error) {
     answerAside(xid, error, null);
   }
 
   private void answerAside(int xid, int error, @Nullable Record body) {
-    if (pipeline.isIdle()) { // otherwise an answer from before an event may follow
+    if (pipeline.isIdle()) { // Otherwise a pending response may have to precede the events.
       out.release(server.view().snapshot().revision());
     }
     out.answer(xid, 0, error, body);
   }
 
-  /** Says that this node lives, before all that waits. */
+  /** Responds immediately, ahead of pending requests. */
   private void ping() {
     server.stats().answered(0);
     if (pipeline.isIdle()) {
@@ -185,13 +185,13 @@ final class Requests {
     }
   }
 
-  // ---- who it is
+  // ---- authentication
 
   private void authenticate(int xid, AuthPacket packet) {
     if (!connection.caller().isUnknownToken(packet.getScheme(), packet.getAuth())) {
       addCredential(xid, packet);
     } else {
-      // It may have been made on another node a moment ago, and clients do not try again.
+      // The token may have just been created on another node, and clients do not retry.
       connection.waitFor(server.znodes().sync(), () -> addCredential(xid, packet));
     }
   }
@@ -214,10 +214,10 @@ final class Requests {
   }
 
   /**
-   * Where writes have overtaken the read, the newest state may hold their effects. What it has to
-   * see is older: the writes before it, and what the client knew when it asked.
+   * Serves a read. If later writes have overtaken it, the latest state may include them, so it uses
+   * an older snapshot that covers the earlier writes and everything the client had seen.
    *
-   * @param asked how things were when the request came
+   * @param asked the snapshot when the request arrived
    */
   private void read(int xid, ReadRequest query, ZnodeSnapshot asked) {
     ZnodeSnapshot state =
@@ -237,7 +237,7 @@ final class Requests {
     }
   }
 
-  /** Whether the session lives; if not, the client learns of it when it connects again. */
+  /** Disconnects if the session has expired. The client finds out when it reconnects. */
   private boolean isAlive(ZnodeSnapshot state) {
     if (connection.isReadOnly() || state.hasSession(connection.sessionId())) {
       return true;
@@ -275,9 +275,9 @@ final class Requests {
                         revision, turn, () -> answer(xid, KeeperCode.OK, new SyncResponse(path)))));
   }
 
-  /** A request can be answered as soon as the view holds what it is about. */
-  private void readyAt(long revision, Pipeline.Turn turn, Runnable answer) {
-    server.view().whenAt(revision, () -> turn.ready(answer));
+  /** Marks the request as ready once the view reaches the revision. */
+  private void readyAt(long revision, Pipeline.Turn turn, Runnable respond) {
+    server.view().whenAt(revision, () -> turn.ready(respond));
   }
 
   /** Disconnects on failure: the outcome of this request, and of all later ones, is unknown. */
@@ -352,7 +352,7 @@ final class Requests {
     return Objects.requireNonNull(connection.session(), "Received a request before the handshake.");
   }
 
-  /** When all before it is answered: without a session, the client would be cut off. */
+  /** Closes the session after all earlier responses, since losing it disconnects the client. */
   private void closeSession(int xid) {
     isLeaving = true;
     pipeline.read(
@@ -371,7 +371,7 @@ final class Requests {
         : server.znodes().sessions().close(session());
   }
 
-  /** The client is gone. Some do not wait for any answer once they have ended their session. */
+  /** Cleans up after a disconnect. Some clients disconnect right after sending closeSession. */
   void abandon() {
     if (isLeaving) {
       var unused = endSession();

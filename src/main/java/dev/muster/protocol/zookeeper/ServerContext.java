@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** What all connections of a node share. Any thread. */
+/** The state that all connections of a node share. Thread-safe. */
 final class ServerContext {
   private final ZnodeService znodes;
   private final ZooKeeperSettings settings;
@@ -17,7 +17,7 @@ final class ServerContext {
 
   private volatile boolean isReadOnly;
 
-  /** Which connection speaks for a session here. */
+  /** The connection that holds each session on this node. */
   private final Map<Long, Connection> holders = new ConcurrentHashMap<>();
 
   ServerContext(ZnodeService znodes, ZooKeeperSettings settings) {
@@ -45,7 +45,7 @@ final class ServerContext {
     return words;
   }
 
-  /** Whether this node has no majority, and serves those who only want to read. */
+  /** Returns whether this node has no quorum and serves only read-only clients. */
   boolean isReadOnly() {
     return isReadOnly;
   }
@@ -54,17 +54,16 @@ final class ServerContext {
     isReadOnly = readOnly;
   }
 
-  /** All that are open. */
   Set<Connection> connections() {
     return connections;
   }
 
-  /** A clock that only goes on. */
+  /** Returns monotonic time. */
   long nowMillis() {
     return System.nanoTime() / 1_000_000;
   }
 
-  /** A connection speaks for a session from now on; the one that did before is closed. */
+  /** Binds a session to a connection, and closes its previous connection. */
   void holds(Connection connection, long session) {
     Connection before = holders.put(session, connection);
     if (before != null && before != connection) {
@@ -72,7 +71,7 @@ final class ServerContext {
     }
   }
 
-  /** A connection is gone. Its session stays until it is silent for too long. */
+  /** Unregisters a closed connection. Its session remains until it times out. */
   void left(Connection connection) {
     connections.remove(connection);
     holders.remove(connection.sessionId(), connection);

@@ -3,7 +3,7 @@ package dev.muster.protocol.zookeeper;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What this door has done, for those who ask by four letters. Any thread. */
+/** Request statistics for the four-letter commands. Thread-safe. */
 final class ServerStats {
   private final LongAdder received = new LongAdder();
   private final LongAdder answered = new LongAdder();
@@ -16,7 +16,7 @@ final class ServerStats {
     received.increment();
   }
 
-  /** A request was answered after this time. */
+  /** Records a response and its latency. */
   void answered(long tookNanos) {
     answered.increment();
     nanos.add(tookNanos);
@@ -24,7 +24,7 @@ final class ServerStats {
     most.accumulate(tookNanos);
   }
 
-  /** So many more requests wait for their answers; fewer if negative. */
+  /** Adjusts the number of outstanding requests by a signed amount. */
   void outstanding(int more) {
     waiting.add(more);
   }
@@ -54,7 +54,6 @@ final class ServerStats {
     return most.get() / 1_000_000;
   }
 
-  /** Counts from the beginning again. */
   void reset() {
     received.reset();
     answered.reset();

@@ -6,28 +6,28 @@ public final class ZooKeeperLimits {
   public static final int TICK_MILLIS_MAX = 60_000;
   public static final int FRAME_BYTES_MIN = 1 << 10;
 
-  /** What a transaction of the core can hold, roughly. */
+  /** Roughly the state machine's maximum transaction size. */
   public static final int FRAME_BYTES_MAX = 2 << 20;
 
   public static final int SESSION_TICKS_MIN = 2;
   public static final int SESSION_TICKS_MAX = 20;
 
-  /** Requests of one connection that wait for their answers; no more are read then. */
+  /** Outstanding requests per connection at which reading pauses. */
   public static final int OUTSTANDING_MAX = 1_000;
 
-  /** Answers that the socket does not take yet; no more requests are read then. */
+  /** Buffered output per connection at which reading pauses. */
   public static final int UNSENT_BYTES_MAX = 4 << 20;
 
-  /** What one request of several reads may be answered with, which can be a node's data each. */
+  /** The size of a multi-read response, in which each read can return a node's full data. */
   public static final int SEVERAL_READS_BYTES_MAX = 16 << 20;
 
-  /** What may wait for a client that does not read; then its connection ends. */
+  /** Buffered output above which a client that is not reading is disconnected. */
   public static final int UNREAD_BYTES_MAX = 64 << 20;
 
-  /** A connection has to be a session's within this time. */
+  /** A connection must establish a session within this time. */
   public static final long HANDSHAKE_MILLIS_MAX = 10_000;
 
-  /** A node that knows of no leader for so long sends its clients away. */
+  /** A node that has had no leader for this long disconnects its clients. */
   public static final long LEADERLESS_MILLIS_MAX = 2_000;
 
   private ZooKeeperLimits() {}

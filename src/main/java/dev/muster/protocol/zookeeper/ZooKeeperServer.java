@@ -38,23 +38,22 @@ public final class ZooKeeperServer implements AutoCloseable {
   private volatile @Nullable Long sweeper;
   private long ledAtMillis;
 
-  /** Listens nowhere yet. */
   public ZooKeeperServer(Vertx vertx, ZnodeService znodes, ZooKeeperSettings settings) {
     this.vertx = vertx;
     this.settings = settings;
     this.shared = new ServerContext(znodes, settings);
   }
 
-  /** As {@link #listen(NetServerOptions)}, where the settings say. */
+  /** Listens on the configured address and port. */
   public Future<Integer> listen() {
     return listen(new NetServerOptions().setHost(settings.address()).setPort(settings.port()));
   }
 
   /**
-   * Begins to serve at one more port, on as many event loops as there are processors.
+   * Listens on an additional port, with one event loop per processor.
    *
-   * @param at with a certificate to serve by TLS, which is for one port at most
-   * @return the port; failed with {@link java.net.BindException}, for one, if it is taken
+   * @param at may enable TLS, on at most one port
+   * @return the bound port, or a failure such as {@link java.net.BindException} if it is in use
    */
   public Future<Integer> listen(NetServerOptions at) {
     if (sweeper == null) {
@@ -74,7 +73,7 @@ public final class ZooKeeperServer implements AutoCloseable {
             });
   }
 
-  /** Has new connections by TLS served with another certificate, or checked by others. */
+  /** Replaces the certificate and trust store for new TLS connections. */
   public void renew(SSLOptions certificates) {
     NetServer server = secured;
     if (server != null) {
@@ -86,17 +85,16 @@ public final class ZooKeeperServer implements AutoCloseable {
     }
   }
 
-  /** How many clients are connected. */
   public int connections() {
     return shared.connections().size();
   }
 
-  /** How many requests there were, unless somebody has reset that by {@code srst}. */
+  /** Returns the number of requests since startup or the last reset, such as by {@code srst}. */
   public long requests() {
     return shared.stats().requests();
   }
 
-  /** One event loop's part. */
+  /** Accepts connections on one event loop. */
   private final class Listener extends AbstractVerticle {
     private final NetServerOptions at;
     private final AtomicInteger port;
@@ -109,7 +107,7 @@ public final class ZooKeeperServer implements AutoCloseable {
     @Override
     public void start(Promise<Void> started) {
       NetServer server = vertx.createNetServer(at).connectHandler(this::connected);
-      // All share one port, also one that is free: that is what negative numbers are for.
+      // In Vert.x, servers with the same negative port share one random port.
       int any = at.isSsl() ? -2 : -1;
       if (at.isSsl()) {
         secured = server;
@@ -142,7 +140,7 @@ public final class ZooKeeperServer implements AutoCloseable {
     }
   }
 
-  /** Looks after what nobody asks for. */
+  /** Periodically advances the view, updates read-only mode and closes stale connections. */
   private void sweep() {
     shared.view().subscribe();
     shared.view().advance();
@@ -167,7 +165,10 @@ public final class ZooKeeperServer implements AutoCloseable {
     }
   }
 
-  /** Closes all connections; their sessions go on elsewhere. Not to be called on an event loop. */
+  /**
+   * Closes all connections; their sessions can resume on other nodes. Blocks, so do not call it on
+   * an event loop.
+   */
   @Override
   public void close() {
     Long sweeping = sweeper;

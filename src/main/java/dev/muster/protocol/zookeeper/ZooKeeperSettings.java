@@ -7,21 +7,19 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * How this door is set.
+ * The settings of the ZooKeeper adapter.
  *
- * @param address to listen on
- * @param port 0 for any that is free
- * @param tickMillis what session timeouts are measured by: a client may have 2 to 20 ticks
- * @param frameBytesMax of a request; longer ones end the connection ({@code jute.maxbuffer} there)
- * @param connectionsPerAddressMax 0 for any number
- * @param sessionMillisMin the shortest time to live of a session; 0 for 2 ticks
- * @param sessionMillisMax the longest; 0 for 20 ticks
- * @param superUser {@code name:hash} of whom access control lists do not hold for, as ZooKeeper's
- *     {@code superDigest}
- * @param enforcesQuotas whether writes that pass a hard quota are refused
- * @param readOnlyMode whether clients that are content with that may read while there is no
- *     majority
- * @param words those of four letters that are answered; {@code *} for all
+ * @param address the bind address
+ * @param port 0 for any free port
+ * @param tickMillis the unit of the default session timeout bounds
+ * @param sessionMillisMin the minimum session timeout; 0 for 2 ticks
+ * @param sessionMillisMax the maximum session timeout; 0 for 20 ticks
+ * @param frameBytesMax a larger request closes the connection, like {@code jute.maxbuffer}
+ * @param connectionsPerAddressMax 0 for no limit
+ * @param superUser {@code name:hash} of a user who bypasses ACLs, like {@code superDigest}
+ * @param enforcesQuotas whether to reject writes that exceed a hard quota
+ * @param readOnlyMode whether clients that opt in may read without a quorum
+ * @param words the allowed four-letter commands; {@code *} for all
  */
 public record ZooKeeperSettings(
     String address,
@@ -40,9 +38,9 @@ public record ZooKeeperSettings(
   private static final Pattern SUPER_USER = Pattern.compile("[^:]+:[A-Za-z0-9+/]{27}=");
 
   /**
-   * Settings as operators write them.
+   * Validates and converts the configured values.
    *
-   * @throws IllegalArgumentException saying what is wrong
+   * @throws IllegalArgumentException naming the invalid setting
    */
   public static ZooKeeperSettings of(
       String address,
@@ -120,8 +118,8 @@ public record ZooKeeperSettings(
     }
   }
 
-  /** The time to live that a session gets whose client wishes for this one. */
-  int negotiate(int wishedMillis) {
+  /** Clamps the requested session timeout to the allowed range. */
+  int negotiate(int requestedMillis) {
     long shortest =
         sessionMillisMin > 0
             ? sessionMillisMin
@@ -132,6 +130,6 @@ public record ZooKeeperSettings(
             : (long) tickMillis * ZooKeeperLimits.SESSION_TICKS_MAX;
     long least = Math.max(shortest, Limits.SESSION_TTL_MILLIS_MIN);
     long most = Math.max(longest, least);
-    return (int) Math.min(Math.max(wishedMillis, least), most);
+    return (int) Math.min(Math.max(requestedMillis, least), most);
   }
 }

@@ -9,11 +9,11 @@ import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
 import org.jspecify.annotations.Nullable;
 
-/** Sees to it that streams end soon after their clients' access does. */
+/** Reauthorizes streams after access changes, so that they end soon after a revocation. */
 @Singleton
 @Startup
 public class AccessChanges {
-  /** Changes that come close together are looked at once, for each stream is. */
+  /** Batches changes, because each check reauthorizes every stream. */
   private static final long CHECK_MILLIS = 1_000;
 
   private final Ledger ledger;
