@@ -45,9 +45,7 @@ public interface Peers {
     NODES(20),
 
     /** What was tried on a node: its audit trail. */
-    AUDIT(21),
-    /** How much data a node's heap can hold. */
-    CAPACITY(22);
+    AUDIT(21);
 
     private final int number;
 

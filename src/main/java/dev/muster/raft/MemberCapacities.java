@@ -1,40 +1,38 @@
 package dev.muster.raft;
 
-import dev.muster.ledger.Peers;
 import java.nio.ByteBuffer;
-import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jgroups.Address;
 
 /**
- * Tracks how much data each member's heap can hold. A member that goes down keeps its last value.
+ * Tracks how much data each member's heap can hold. A member that goes down keeps its last value,
+ * and one from a version that announces none is not counted.
  */
 final class MemberCapacities {
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
-
-  private final Peers peers;
+  private final ChannelPeers peers;
+  private final byte[] announcement;
   private final Map<String, Long> byMember = new ConcurrentHashMap<>();
 
-  MemberCapacities(Peers peers, long ownBytes) {
+  MemberCapacities(ChannelPeers peers, long ownBytes) {
     this.peers = peers;
+    this.announcement = ByteBuffer.allocate(Long.BYTES).putLong(ownBytes).array();
     byMember.put(peers.self(), ownBytes);
-    peers.onQuestion(
-        Peers.Topic.CAPACITY,
-        question ->
-            CompletableFuture.completedFuture(
-                ByteBuffer.allocate(Long.BYTES).putLong(ownBytes).array()));
+    peers.on(
+        ChannelPeers.CAPACITY,
+        (sender, content) -> {
+          String member = Stack.raftIdOf(sender);
+          if (member != null) {
+            byMember.put(member, ByteBuffer.wrap(content).getLong());
+          }
+        });
   }
 
-  /** Asks the reachable members. Versions without this topic do not reply, and are not counted. */
-  void refresh() {
-    for (String member : peers.up()) {
-      var unused =
-          peers
-              .ask(member, Peers.Topic.CAPACITY, new byte[0], TIMEOUT)
-              .thenAccept(reply -> byMember.put(member, ByteBuffer.wrap(reply).getLong()));
-    }
+  /** Sends this node's capacity. A send can block, so call this on a thread of its own. */
+  void announce(Collection<Address> members) {
+    members.forEach(member -> peers.send(member, ChannelPeers.CAPACITY, announcement));
   }
 
   long smallestBytes() {

@@ -172,7 +172,10 @@ public final class RaftLedger implements Ledger, AutoCloseable {
     timers.every(TIMEOUTS_EVERY, "muster-timeouts", proposals::tick);
     timers.every(LOOK_UP_EVERY, "muster-member-lookup", stack::lookForMembers);
     timers.every(LOOK_EVERY, "muster-watchdog", watchdog::look);
-    timers.every(LOOK_EVERY, "muster-capacities", capacities::refresh);
+    timers.every(
+        LOOK_EVERY,
+        "muster-capacities",
+        () -> capacities.announce(stack.status().inTouch().values()));
     timers.every(LOOK_EVERY, "muster-clocks", clocks::look);
     timers.every(LOOK_EVERY, "muster-checkpoints", checkpoints::exchange);
   }

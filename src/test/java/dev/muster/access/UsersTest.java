@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("extended")
 class UsersTest {
   private static final Act ACT = new Act("test", "access", "root", "", "", Map.of());
   private static final String PASSWORD = "correct horse battery";
@@ -150,7 +151,6 @@ class UsersTest {
 
   /** They go through the same narrow place, which is full after so many. */
   @Test
-  @Tag("extended")
   void whoDoesNotExistTakesAsLong() {
     long full = 0;
     for (int tries = 0; full == 0 && tries < 5; tries++) { // else this thread stood still

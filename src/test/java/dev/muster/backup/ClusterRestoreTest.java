@@ -36,12 +36,14 @@ import java.util.stream.Stream;
 import org.jgroups.protocols.raft.Abstention;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restores members that run in this process, with real logs and sockets. */
 @Timeout(120)
+@Tag("extended")
 class ClusterRestoreTest {
   @TempDir Path directory;
   private final Map<String, RaftLedger> nodes = new ConcurrentHashMap<>();

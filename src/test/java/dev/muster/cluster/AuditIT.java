@@ -22,10 +22,12 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whoever was told that something is done finds it in the audit trail, at any node. */
+@Tag("extended")
 class AuditIT {
   private static final int WRITERS = 4;
   private static final String SUBJECT = "\"subject\":\"";

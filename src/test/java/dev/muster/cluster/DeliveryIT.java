@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** See {@link Delivery}. The full size runs with {@code -Psoak}. */
+@Tag("extended")
 class DeliveryIT {
   private final Path logs = Path.of("target", "cluster-logs", "DeliveryIT-" + System.nanoTime());
 

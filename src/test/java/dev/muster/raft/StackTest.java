@@ -17,10 +17,12 @@ import org.jgroups.Address;
 import org.jgroups.View;
 import org.jgroups.protocols.pbcast.GMS;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real stacks, as processes use them. */
+@Tag("extended")
 class StackTest {
   @TempDir Path directory;
   private final AtomicReference<String> halted = new AtomicReference<>();

@@ -51,8 +51,12 @@ public class RestProtocol implements HttpProtocol {
 
   @Override
   public int bodyBytesMax(HttpServerRequest request) {
-    return request.path().endsWith("/import") || request.path().endsWith("/restore")
-        ? TransferLimits.ARCHIVE_BYTES_MAX
+    String path = request.path();
+    if (path.endsWith("/import") || path.endsWith("/restore")) {
+      return TransferLimits.ARCHIVE_BYTES_MAX;
+    }
+    return path.contains("/change-requests")
+        ? RequestLimits.REQUEST_BODY_BYTES_MAX
         : RequestLimits.BODY_BYTES_MAX;
   }
 

@@ -228,10 +228,12 @@ class EndpointPolicyTest {
                           .computeIfAbsent(path, key -> new TreeMap<>())
                           .computeIfAbsent(requires(operation), key -> new TreeSet<>())
                           .add(method);
-                      if (action.isAlwaysAudited() || !method.equals("GET")) {
+                      // Single sign-on is audited when it completes, which SingleSignOnTest checks.
+                      boolean always = action.isAlwaysAudited() || action == Action.SIGN_ON;
+                      if (always || !method.equals("GET")) {
                         assertEquals(
                             action, endpoint.method().getAnnotation(Performs.class).value(), path);
-                        (action.isAlwaysAudited() ? audited : auditedIfDenied)
+                        (always ? audited : auditedIfDenied)
                             .put(
                                 path + method,
                                 "| `%s %s` | `%s` |".formatted(method, path, action.auditName()));

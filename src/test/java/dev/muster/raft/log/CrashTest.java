@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What a crash may leave is repaired, what it cannot explain is refused: at every byte. Records
  * here fill 64 bytes (31 of payload), so that there is no padding, which no checksum covers.
  */
+@Tag("extended")
 class CrashTest {
   private static final int PAYLOAD = 31;
   private static final int RECORD = 64;

@@ -118,6 +118,19 @@ class ChangeRequestResourceTest {
   }
 
   @Test
+  void theBodyMayBeLargerThanAnItem() {
+    as(ann)
+        .contentType(ContentType.JSON)
+        .body(
+            Map.of(
+                "changes",
+                List.of(Map.of("item", "web/lines.txt", "content", "\n".repeat(600_000)))))
+        .post(requests)
+        .then()
+        .statusCode(201);
+  }
+
+  @Test
   void whatOthersApproveIsPublishedAtOnce() {
     as(ann)
         .body("max: 3")
