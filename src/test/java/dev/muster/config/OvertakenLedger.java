@@ -10,6 +10,8 @@ public final class OvertakenLedger {
   private OvertakenLedger() {}
 
   /**
+   * Creates a store in which other writes get ahead of each command.
+   *
    * @param inBetween one is taken, and done, before each command
    */
   public static Ledger over(Ledger ledger, Deque<Runnable> inBetween) {

@@ -27,6 +27,8 @@ import java.util.regex.Pattern;
  */
 public final class PropertiesReader {
   /**
+   * A parsed property and its position.
+   *
    * @param place of the key as it is written, escapes included
    * @param valueStart where the value as written begins, or would begin
    * @param valueEnd where the entry ends, its line's terminator left out
