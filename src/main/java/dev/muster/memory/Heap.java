@@ -25,5 +25,8 @@ public final class Heap {
   /** The imports and exports at one time. Each can hold 100 MiB. */
   public static final int TRANSFERS = (int) Math.max(1, BYTES / (512 << 20));
 
+  /** The publish checks at one time. Each holds parsed layers and their merge. */
+  public static final int PUBLISH_CHECKS = (int) Math.max(1, BYTES / (256 << 20));
+
   private Heap() {}
 }

@@ -28,7 +28,7 @@ class MemoryIT {
   private static final String SHOP = "/api/v1/namespaces/shop";
   private static final String INSTANCE = SHOP + "/services/cart/instances/c1";
 
-  private final MusterClient client = new MusterClient(Duration.ofSeconds(60));
+  private final MusterClient client = new MusterClient(Duration.ofMinutes(3));
   private final ExecutorService writers = Executors.newFixedThreadPool(50);
 
   @TempDir Path directory;

@@ -13,6 +13,7 @@ import dev.muster.format.Format;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,6 +43,7 @@ public final class PublishCheck {
   private final Predicate<String> mayReveal;
   private final ParsedItems.Reader quickReader;
   private final ParsedItems.Reader reader;
+  private final IdentityHashMap<Node, ParsedItem> parsedWritten = new IdentityHashMap<>();
   private Extent spent = Extent.NONE;
 
   PublishCheck(
@@ -56,7 +58,14 @@ public final class PublishCheck {
     this.written = written;
     this.mayReveal = mayReveal;
     this.quickReader = quickReader;
-    this.reader = reader;
+    // A large item may not fit the cache, and every client that is tried reads it again.
+    this.reader =
+        written.size() > 1
+            ? reader
+            : (item, node) ->
+                written.contains(item)
+                    ? parsedWritten.computeIfAbsent(node, absent -> reader.read(item, node))
+                    : reader.read(item, node);
   }
 
   /** Returns false if the items plainly break nothing. It is quick enough for an event loop. */
@@ -86,6 +95,7 @@ public final class PublishCheck {
         break;
       }
     }
+    parsedWritten.clear();
     return List.copyOf(failures.values());
   }
 

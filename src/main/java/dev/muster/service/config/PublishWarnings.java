@@ -11,6 +11,7 @@ import dev.muster.core.Bytes;
 import dev.muster.core.State;
 import dev.muster.format.Format;
 import dev.muster.ledger.Ledger;
+import dev.muster.memory.Heap;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Deleted;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,7 @@ public class PublishWarnings {
 
   private final EffectiveConfigs configs;
   private final Ledger ledger;
+  private final Semaphore running = new Semaphore(Heap.PUBLISH_CHECKS, true);
 
   PublishWarnings(EffectiveConfigs configs, Ledger ledger) {
     this.configs = configs;
@@ -109,8 +112,13 @@ public class PublishWarnings {
         state, namespace, items, item -> call.may(Verb.REVEAL, Addresses.item(namespace, item)));
   }
 
-  private static List<String> describe(Call call, PublishCheck check) {
-    return check.failures().stream().map(failure -> describe(call, failure)).distinct().toList();
+  private List<String> describe(Call call, PublishCheck check) {
+    running.acquireUninterruptibly();
+    try {
+      return check.failures().stream().map(failure -> describe(call, failure)).distinct().toList();
+    } finally {
+      running.release();
+    }
   }
 
   private static String describe(Call call, PublishCheck.Failure failure) {
