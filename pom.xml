@@ -72,7 +72,8 @@
     <tests.of-application>io.quarkus.test.junit.QuarkusTest</tests.of-application>
     <tests.of-application.phase>test</tests.of-application.phase>
     <!-- JVMs that live for seconds or minutes: what the better compiler gives comes too late for them. -->
-    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m</tests.jvm>
+    <!-- Skipping bytecode verification shortens every start. PackageIT and MemoryIT run with it. -->
+    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.jvm>
     <argLine>${tests.jvm} -Xms1g -XX:ReservedCodeCacheSize=240m</argLine>
 
     <!-- Newer compilers warn of more: only the oldest one that builds this project may refuse. -->

@@ -2,7 +2,7 @@
 # The stage "a-b" is the function stage_a_b. A failed stage fails the script, but the other stages still run.
 
 # These JVMs exit before the optimizing compiler pays off.
-export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms1g -XX:MetaspaceSize=256m ${MAVEN_OPTS:-}"
+export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms1g -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${MAVEN_OPTS:-}"
 
 logs=target/stages
 mkdir -p $logs

@@ -41,7 +41,7 @@
     <!-- The node that is started: the root project's package. -->
     <muster.jar>${project.basedir}/../../target/quarkus-app/quarkus-run.jar</muster.jar>
     <!-- Test JVMs exit before the optimizing compiler pays off. -->
-    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m</tests.jvm>
+    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.jvm>
     <argLine>${tests.jvm}</argLine>
   </properties>
 

@@ -11,7 +11,14 @@ const JAR =
   process.env.MUSTER_JAR ??
   resolve(import.meta.dirname, "../../target/quarkus-app/quarkus-run.jar");
 /** For servers that live for a minute. */
-const JVM = ["-Xmx384m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:MetaspaceSize=256m"];
+const JVM = [
+  "-Xmx384m",
+  "-XX:TieredStopAtLevel=1",
+  "-XX:+UseSerialGC",
+  "-XX:MetaspaceSize=256m",
+  "-XX:+UnlockDiagnosticVMOptions",
+  "-XX:-BytecodeVerificationRemote",
+];
 const READY_MILLIS = 90_000;
 
 export async function freePort(): Promise<number> {

@@ -1,5 +1,7 @@
 package dev.muster.cluster;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -46,6 +48,7 @@ class DubboIT {
   @ParameterizedTest
   @CsvSource({"1, interface", "1, instance", "3, interface", "3, instance"})
   void consumersHearOfProvidersThatComeAndGo(int nodes, String mode) throws Exception {
+    assumeTrue(nodes > 1 || Boolean.getBoolean("muster.soak"), "needs -Dmuster.soak");
     try (Ensemble muster = new Ensemble(nodes, data)) {
       String registry = "zookeeper://" + muster.connectString().replaceFirst(",", "?backup=");
       start("consumer", Consumer.class, data.resolve("heard").toString(), registry, mode);

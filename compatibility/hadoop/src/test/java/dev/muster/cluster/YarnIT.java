@@ -2,6 +2,7 @@ package dev.muster.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ class YarnIT {
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   void theStandbyTakesOverWithAllApplications(int nodes) throws Exception {
+    assumeTrue(nodes > 1 || Boolean.getBoolean("muster.soak"), "needs -Dmuster.soak");
     try (Ensemble muster = new Ensemble(nodes, data);
         ResourceManagers managers = new ResourceManagers(muster.connectString(), data);
         YarnClient client = YarnClient.createYarnClient()) {

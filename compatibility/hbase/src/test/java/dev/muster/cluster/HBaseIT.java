@@ -2,6 +2,7 @@ package dev.muster.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ class HBaseIT {
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   void othersTakeOverFromTheMasterAndFromRegionServers(int nodes) throws Exception {
+    assumeTrue(nodes > 1 || Boolean.getBoolean("muster.soak"), "needs -Dmuster.soak");
     try (Ensemble muster = new Ensemble(nodes, data);
         HBaseCluster hbase = new HBaseCluster(muster.connectString(), data)) {
       hbase.startMaster();

@@ -1,6 +1,7 @@
 package dev.muster.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,6 +39,7 @@ class KafkaIT {
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   void brokersGoOnWithoutTheirControllerAndWithoutMustersLeader(int nodes) throws Exception {
+    assumeTrue(nodes > 1 || Boolean.getBoolean("muster.soak"), "needs -Dmuster.soak");
     try (Ensemble muster = new Ensemble(nodes, data);
         Broker first = new Broker(1, muster.connectString(), data);
         Broker second = new Broker(2, muster.connectString(), data)) {
