@@ -128,7 +128,7 @@ final class ApplyCommand implements Callable<Integer> {
           "skip %s: %s%n".formatted(skipped.path("file").asText(), skipped.path("why").asText()));
     }
     return text
-        + (result.path("dryRun").asBoolean() ? "Dry run: " : "")
+        + (result.path("dryRun").asBoolean() ? "Plan, not yet applied: " : "Applied: ")
         + Stream.of("created", "replaced", "deleted", "unchanged")
             .map(count -> result.path(count) + " " + count)
             .collect(Collectors.joining(", "));

@@ -24,7 +24,11 @@ record RestoreCommands(Connection connection, Terminal terminal) {
     long revision = ClusterRestore.restore(BackupCommands.read(file, terminal), directory);
     terminal.result(
         Api.JSON.createObjectNode().put("revision", revision),
-        "Restored " + directory + ". Revisions continue from " + revision + ".");
+        "Restored "
+            + directory
+            + ". Revisions continue from "
+            + revision
+            + ". If you use secrets, start the node with the same master keys.");
   }
 
   @Command(description = "Restore a namespace's items. Shows the differences first.")
