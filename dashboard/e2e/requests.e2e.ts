@@ -203,7 +203,7 @@ test("once it is approved, a change is given to some clients first", async () =>
   await steps.fill("5:10m,100");
   await labels.fill("zone in a");
   await dialog.getByRole("button", { name: "Request" }).click();
-  await dialog.getByText("is not a valid selector").waitFor();
+  await dialog.getByText("rollout.where' is invalid").waitFor();
   await visitor.inspect("request-first");
   await labels.fill("zone=a");
   await page.getByLabel("Your name").fill("ann");
