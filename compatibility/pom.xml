@@ -4,7 +4,7 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- Programs that use ZooKeeper, as their makers publish them, run on Muster. A module each: their dependencies do not agree. -->
+  <!-- Unmodified clients and programs run against Muster. Each has its own module, because their dependencies conflict. -->
   <groupId>dev.muster</groupId>
   <artifactId>muster-compatibility</artifactId>
   <version>0.1.0-SNAPSHOT</version>
@@ -26,6 +26,8 @@
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
 
     <jackson.version>2.20.0</jackson.version>
+    <spring-boot.version>3.5.16</spring-boot.version>
+    <spring-cloud.version>2025.0.3</spring-cloud.version>
     <junit.version>6.0.3</junit.version>
     <error-prone.version>2.42.0</error-prone.version>
     <google-java-format.version>1.28.0</google-java-format.version>

@@ -29,6 +29,9 @@ import org.pcollections.TreePMap;
  * {@link Ledger}'s do, or with {@link AccessException}.
  */
 public final class Tokens {
+  /** What every token starts with. */
+  public static final String PREFIX = Secret.TOKEN;
+
   /** Where they are; exists from the first one on, and stays. */
   public static final Path PATH = Path.of("/muster/access/tokens");
 

@@ -3,6 +3,7 @@ package dev.muster.protocol.http;
 import dev.muster.access.Admittance;
 import dev.muster.access.Holder;
 import dev.muster.access.Identity;
+import dev.muster.access.Tokens;
 import dev.muster.service.Caller;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.ServiceException;
@@ -61,6 +62,21 @@ public class Authenticator {
   public Uni<Supplier<Identity>> secret(RoutingContext context, String secret) {
     long seenRevision = Headers.revision(context, Headers.MIN_REVISION);
     return ready(() -> authentication.bySecret(secret, seenRevision));
+  }
+
+  /**
+   * Returns the credentials of another product's client. A node without authentication ignores
+   * them, because applications still send those of the server that Muster replaces.
+   *
+   * @param token what the protocol carries in its own way, or an empty string
+   */
+  public Uni<Supplier<Identity>> adapterCredentials(RoutingContext context, String token) {
+    String sent =
+        token.isEmpty() ? context.request().getHeader(HttpHeaderNames.AUTHORIZATION) : token;
+    if (admittance != Admittance.TOKENS && (sent == null || !sent.contains(Tokens.PREFIX))) {
+      return anonymous(context, Identity.ANYONE);
+    }
+    return token.isEmpty() ? credentials(context) : secret(context, token);
   }
 
   /** Ignores any credentials and grants no permissions, for routes such as sign-in. */

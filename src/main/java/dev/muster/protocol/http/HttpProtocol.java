@@ -18,6 +18,11 @@ public interface HttpProtocol {
   /** Returns the prefix of the protocol's paths, such as {@code /api/}. The longest match wins. */
   String basePath();
 
+  /** Returns whether a path belongs to the protocol. */
+  default boolean owns(String path) {
+    return path.startsWith(basePath());
+  }
+
   /** Returns the largest Content-Length that the request may declare. */
   default int bodyBytesMax(HttpServerRequest request) {
     return RequestLimits.BODY_BYTES_MAX;

@@ -155,19 +155,30 @@ public final class Query {
   }
 
   private static String decode(String raw) {
-    ByteBuffer bytes = ByteBuffer.allocate(raw.length() * 3);
+    if (raw.chars().anyMatch(c -> c >= 0x80)) {
+      throw malformed("query string");
+    }
+    return decode(raw, "query string");
+  }
+
+  /**
+   * Decodes URL-encoded UTF-8 that was read as Latin-1.
+   *
+   * @param part the part of the request to name in the error
+   */
+  public static String decode(String raw, String part) {
+    ByteBuffer bytes = ByteBuffer.allocate(raw.length());
     for (int i = 0; i < raw.length(); i++) {
       char c = raw.charAt(i);
       if (c == '%') {
         int high = i + 2 < raw.length() ? Character.digit(raw.charAt(i + 1), 16) : -1;
         int low = i + 2 < raw.length() ? Character.digit(raw.charAt(i + 2), 16) : -1;
         if (high < 0 || low < 0) {
-          throw malformed();
+          throw malformed(part);
         }
         bytes.put((byte) (high * 16 + low));
         i += 2;
-      } else if (c >= 0x80) {
-        throw malformed();
+
       } else {
         bytes.put((byte) (c == '+' ? ' ' : c));
       }
@@ -180,14 +191,14 @@ public final class Query {
           .decode(bytes.flip())
           .toString();
     } catch (CharacterCodingException e) {
-      throw malformed();
+      throw malformed(part);
     }
   }
 
-  private static ServiceException malformed() {
+  private static ServiceException malformed(String part) {
     return new ServiceException(
         ErrorCode.INVALID_PARAMETER,
-        "The query string must be percent-encoded UTF-8. Encode '%' as %25.");
+        "The " + part + " must be percent-encoded UTF-8. Encode '%' as %25.");
   }
 
   private static String printable(String name) {

@@ -93,7 +93,7 @@ public class RequestGate {
     Bodies.checkDeclaredLength(
         request, protocol == null ? RequestLimits.BODY_BYTES_MAX : protocol.bodyBytesMax(request));
     String path = normalizedPath(context);
-    if (protocol != null && path.startsWith(protocol.basePath())) {
+    if (protocol != null && protocol.owns(path)) {
       admit(context, protocol);
     } else if (protocol != null || path.isEmpty()) {
       throw RequestChecks.diagnose(request);
@@ -143,7 +143,7 @@ public class RequestGate {
   private @Nullable HttpProtocol protocolOf(RoutingContext context) {
     for (String path : List.of(normalizedPath(context), String.valueOf(context.request().path()))) {
       for (HttpProtocol protocol : protocols) {
-        if (path.startsWith(protocol.basePath())) {
+        if (protocol.owns(path)) {
           return protocol;
         }
       }
@@ -201,9 +201,14 @@ public class RequestGate {
    * limit.
    */
   private static void countAsRejected() {
+    tagMetrics("/refused");
+  }
+
+  /** Sets the {@code uri} tag of the current request's metrics. */
+  public static void tagMetrics(String template) {
     Context current = Vertx.currentContext();
     if (current != null) {
-      current.putLocal(URI_TEMPLATE, "/refused");
+      current.putLocal(URI_TEMPLATE, template);
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.muster.protocol.rest.binding;
 
+import dev.muster.protocol.http.ClientHeaders;
 import dev.muster.protocol.http.Headers;
 
 /** The request headers of the REST API. */
@@ -15,9 +16,10 @@ public enum ApiHeader {
       "Muster-Fence",
       "Comma-separated fencing tokens, for example `orders=4711`. The write succeeds only"
           + " while each lock is held with its token"),
-  CLIENT_NAME("Muster-Client", "A unique client name, for subscriber lists, canaries and draining"),
+  CLIENT_NAME(
+      ClientHeaders.NAME, "A unique client name, for subscriber lists, canaries and draining"),
   CLIENT_LABELS(
-      "Muster-Labels", "The client's labels for canaries, for example `zone=a,tier=gold`"),
+      ClientHeaders.LABELS, "The client's labels for canaries, for example `zone=a,tier=gold`"),
   SESSION_SECRET("Muster-Session-Secret", "The secret returned when the session was created"),
   SESSION_SECRET_IF_BOUND("Muster-Session-Secret", "Required if the request names a session"),
   SESSION_SECRET_UNLESS_FORCED(

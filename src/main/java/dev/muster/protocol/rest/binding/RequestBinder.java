@@ -1,5 +1,6 @@
 package dev.muster.protocol.rest.binding;
 
+import dev.muster.protocol.http.ClientHeaders;
 import dev.muster.protocol.http.HttpCalls;
 import dev.muster.protocol.http.Query;
 import dev.muster.service.Call;

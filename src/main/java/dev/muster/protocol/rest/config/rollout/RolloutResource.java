@@ -6,10 +6,10 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.ledger.Precondition;
+import dev.muster.protocol.http.ClientHeaders;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.Attribution;
-import dev.muster.protocol.rest.binding.ClientHeaders;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.Performs.Variant;

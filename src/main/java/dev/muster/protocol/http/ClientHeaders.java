@@ -1,6 +1,5 @@
-package dev.muster.protocol.rest.binding;
+package dev.muster.protocol.http;
 
-import dev.muster.protocol.http.Headers;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.ServiceException;
 import dev.muster.subscriber.ClientIdentity;
@@ -13,21 +12,22 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses the name and labels that a client reports. */
 public final class ClientHeaders {
+  public static final String NAME = "Muster-Client";
+  public static final String LABELS = "Muster-Labels";
+
   private ClientHeaders() {}
 
-  static @Nullable String name(RoutingContext context) {
-    String name = Headers.single(context, ApiHeader.CLIENT_NAME.headerName());
+  public static @Nullable String name(RoutingContext context) {
+    String name = Headers.single(context, NAME);
     if (name != null && !ClientIdentity.isName(name)) {
-      throw invalid(ApiHeader.CLIENT_NAME, "must be a client name: " + ClientIdentity.NAME_RULE);
+      throw invalid(NAME, "must be a client name: " + ClientIdentity.NAME_RULE);
     }
     return name;
   }
 
-  static Map<String, String> labels(RoutingContext context) {
-    String labels = Headers.single(context, ApiHeader.CLIENT_LABELS.headerName());
-    return labels == null
-        ? Map.of()
-        : parse(labels, rule -> invalid(ApiHeader.CLIENT_LABELS, rule));
+  public static Map<String, String> labels(RoutingContext context) {
+    String labels = Headers.single(context, LABELS);
+    return labels == null ? Map.of() : parse(labels, rule -> invalid(LABELS, rule));
   }
 
   /** Parses the {@code labels} query parameter, such as {@code team=pay,zone=eu}. */
@@ -35,10 +35,9 @@ public final class ClientHeaders {
     return parse(text, rule -> ServiceException.invalidParameter("labels", rule));
   }
 
-  private static ServiceException invalid(ApiHeader header, String rule) {
-    return new ServiceException(
-            ErrorCode.INVALID_HEADER, "The " + header.headerName() + " header " + rule + ".")
-        .with("header", header.headerName());
+  private static ServiceException invalid(String header, String rule) {
+    return new ServiceException(ErrorCode.INVALID_HEADER, "The " + header + " header " + rule + ".")
+        .with("header", header);
   }
 
   private static SortedMap<String, String> parse(

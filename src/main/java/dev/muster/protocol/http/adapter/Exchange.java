@@ -1,0 +1,149 @@
+package dev.muster.protocol.http.adapter;
+
+import dev.muster.protocol.http.Bodies;
+import dev.muster.protocol.http.HttpCalls;
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.Query;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import io.smallrye.mutiny.Uni;
+import io.vertx.ext.web.RoutingContext;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** A request to an adapter. Unlike the REST API, adapters ignore unknown parameters. */
+public final class Exchange {
+  private static final int PARAMETERS_MAX = 1_024;
+
+  private final RoutingContext context;
+  private final Routes.Match match;
+  private final Map<String, List<String>> parameters = new HashMap<>();
+  private String namespace;
+
+  Exchange(RoutingContext context, Routes.Match match, String namespace) {
+    this.context = context;
+    this.match = match;
+    this.namespace = namespace;
+    addParameters(Objects.requireNonNullElse(context.request().query(), ""));
+  }
+
+  public RoutingContext context() {
+    return context;
+  }
+
+  public Call call() {
+    return HttpCalls.call(context);
+  }
+
+  /** Returns the Muster namespace that the request addresses. */
+  public String namespace() {
+    return namespace;
+  }
+
+  /** Returns a path parameter, percent-decoded once. A plus sign stays a plus sign. */
+  public String path(String name) {
+    return Query.decode(rawPath(name).replace("+", "%2B"), "path");
+  }
+
+  /** Returns a path parameter as it was sent. */
+  public String rawPath(String name) {
+    return match.parameters().group(name);
+  }
+
+  /** Returns every value of a query or {@linkplain #form form} parameter. */
+  public List<String> parameters(String name) {
+    return parameters.getOrDefault(name, List.of());
+  }
+
+  public Set<String> parameterNames() {
+    return Collections.unmodifiableSet(parameters.keySet());
+  }
+
+  public boolean has(String parameter) {
+    return parameters.containsKey(parameter);
+  }
+
+  /** Returns a parameter's first value, or {@code otherwise} if it is absent or empty. */
+  public String parameter(String name, String otherwise) {
+    List<String> values = parameters(name);
+    return values.isEmpty() || values.get(0).isEmpty() ? otherwise : values.get(0);
+  }
+
+  /** Returns a parameter's first value, and fails if it is absent or empty. */
+  public String required(String name) {
+    String value = parameter(name, "");
+    if (value.isEmpty()) {
+      throw ServiceException.invalidParameter(name, "is required");
+    }
+    return value;
+  }
+
+  /** Parses an integer parameter. */
+  public long number(String name, long otherwise) {
+    String value = parameter(name, "");
+    try {
+      return value.isEmpty() ? otherwise : Long.parseLong(value);
+    } catch (NumberFormatException malformed) {
+      throw ServiceException.invalidParameter(name, "must be an integer");
+    }
+  }
+
+  /** Returns a header's first value, or an empty string. */
+  public String header(String name) {
+    return Objects.requireNonNullElse(context.request().getHeader(name), "");
+  }
+
+  public Uni<byte[]> body(int bytesMax) {
+    return Bodies.bytes(context, bytesMax);
+  }
+
+  /** Reads a URL-encoded body and adds its fields to the parameters. */
+  public Uni<Exchange> form(int bytesMax) {
+    return body(bytesMax)
+        .invoke(bytes -> addParameters(new String(bytes, StandardCharsets.ISO_8859_1)))
+        .replaceWith(this);
+  }
+
+  /** Returns a response that discloses no stored data, and therefore needs no permission. */
+  public Uni<HttpResult> constant(HttpResult result) {
+    return call()
+        .perform(Action.BROWSE)
+        .run(() -> Uni.createFrom().item(Versioned.of(result)))
+        .map(Versioned::get);
+  }
+
+  Routes.Route route() {
+    return match.route();
+  }
+
+  void select(String selected) {
+    namespace = NamespaceChecks.requireName(selected);
+  }
+
+  private void addParameters(String encoded) {
+    String[] pairs = encoded.split("&", PARAMETERS_MAX + 1);
+    if (pairs.length > PARAMETERS_MAX) {
+      throw new ServiceException(
+          ErrorCode.INVALID_PARAMETER,
+          "A request can have at most " + PARAMETERS_MAX + " parameters.");
+    }
+    for (String pair : pairs) {
+      if (!pair.isEmpty()) {
+        String[] parts = pair.split("=", 2);
+        parameters
+            .computeIfAbsent(Query.decode(parts[0], "parameters"), name -> new ArrayList<>(1))
+            .add(parts.length == 1 ? "" : Query.decode(parts[1], "parameters"));
+      }
+    }
+  }
+}

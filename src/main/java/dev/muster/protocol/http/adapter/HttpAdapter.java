@@ -1,0 +1,184 @@
+package dev.muster.protocol.http.adapter;
+
+import dev.muster.access.Address;
+import dev.muster.access.Identity;
+import dev.muster.namespace.NamespaceNodes;
+import dev.muster.protocol.http.Authenticator;
+import dev.muster.protocol.http.ClientHeaders;
+import dev.muster.protocol.http.HttpProtocol;
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.HttpResultWriter;
+import dev.muster.protocol.http.RequestGate;
+import dev.muster.service.Call;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.Errors;
+import dev.muster.service.ServiceException;
+import dev.muster.service.namespace.DefaultNamespaces;
+import io.quarkus.runtime.configuration.ConfigurationException;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.subscription.Cancellable;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.inject.Singleton;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Serves another product's HTTP protocol at its base path, and at {@code /ns/{namespace}} followed
+ * by the base path. A subclass adds its {@link #routes} in its constructor and encodes errors.
+ */
+public abstract class HttpAdapter implements HttpProtocol {
+  private static final String EXCHANGE = Exchange.class.getName();
+  private static final String BASIC = "Basic ";
+
+  protected final Routes routes = new Routes();
+
+  private final String name;
+  private final String basePath;
+  private final Pattern prefix;
+  private final AdapterConfig config;
+  private final Support support;
+
+  /** The beans that every adapter needs. */
+  @Singleton
+  public record Support(Authenticator authenticator, DefaultNamespaces namespaces) {}
+
+  /**
+   * Creates an adapter without routes.
+   *
+   * @param name as in its settings, such as {@code consul}
+   * @param basePath with both slashes, such as {@code /v1/}
+   */
+  protected HttpAdapter(String name, String basePath, AdapterConfig config, Support support) {
+    this.name = name;
+    this.basePath = basePath;
+    this.prefix = Pattern.compile("(?:/ns/([^/]+))?" + Pattern.quote(basePath) + "/*");
+    this.config = config;
+    this.support = support;
+    if (!NamespaceNodes.isName(config.namespace())) {
+      throw new ConfigurationException(
+          "muster." + name + ".namespace must be " + NamespaceNodes.NAME_RULE + ".");
+    }
+  }
+
+  /** Encodes an error in the protocol's format. The error's headers are added afterwards. */
+  protected abstract HttpResult encode(RoutingContext context, ServiceException error);
+
+  /** Returns the token in the protocol's own header or parameter, or an empty string. */
+  protected String token(Exchange exchange) {
+    return "";
+  }
+
+  /** Returns the namespace. Override this if the protocol has its own way to select one. */
+  protected String namespace(Exchange exchange) {
+    return exchange.namespace();
+  }
+
+  /**
+   * Finds the credentials: the protocol's {@link #token}, a token as the Basic password, or any
+   * that the REST API accepts.
+   */
+  protected Uni<Supplier<Identity>> credentials(Exchange exchange) {
+    String token = token(exchange);
+    String authorization = exchange.header("Authorization");
+    if (token.isEmpty() && authorization.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
+      token = password(authorization.substring(BASIC.length()));
+    }
+    return support.authenticator().adapterCredentials(exchange.context(), token);
+  }
+
+  @Override
+  public final Uni<Supplier<Identity>> credentials(RoutingContext context) {
+    if (!config.enabled()) {
+      throw new ServiceException(
+          ErrorCode.NOT_FOUND, "This protocol is disabled by muster." + name + ".enabled=false.");
+    }
+    String path = context.request().path();
+    Matcher start = prefix.matcher(path);
+    if (!start.lookingAt()) {
+      throw Routes.unsupported();
+    }
+    Exchange exchange =
+        new Exchange(
+            context,
+            routes.match(context.request().method(), path.substring(start.end())),
+            Objects.requireNonNullElse(start.group(1), config.namespace()));
+    context.put(EXCHANGE, exchange);
+    return exchange.route().isPublic()
+        ? support.authenticator().unauthenticated(context)
+        : credentials(exchange);
+  }
+
+  @Override
+  public final String basePath() {
+    return basePath;
+  }
+
+  @Override
+  public final boolean owns(String path) {
+    return prefix.matcher(path).lookingAt();
+  }
+
+  @Override
+  public final void dispatch(RoutingContext context) {
+    Exchange exchange = context.get(EXCHANGE);
+    exchange.select(namespace(exchange));
+    exchange.call().fromClient(ClientHeaders.name(context), ClientHeaders.labels(context));
+    RequestGate.tagMetrics(basePath + exchange.route().template());
+    Uni<Void> prepared =
+        exchange.namespace().equals(config.namespace())
+            ? support.namespaces().ensure(exchange.call(), config.namespace())
+            : Uni.createFrom().voidItem();
+    Cancellable running =
+        prepared
+            .chain(() -> exchange.route().handler().handle(exchange))
+            .invoke(result -> requireAuthorized(exchange, result))
+            .onFailure()
+            .recoverWithItem(failure -> reject(context, Errors.of(failure)))
+            .subscribe()
+            .with(result -> HttpResultWriter.write(context, result), context::fail);
+    context.addEndHandler(
+        ended -> {
+          if (ended.failed()) {
+            running.cancel();
+          }
+        });
+  }
+
+  /** Encodes the error, and audits it if no service saw the request. */
+  @Override
+  public final HttpResult reject(RoutingContext context, ServiceException error) {
+    Exchange exchange = context.get(EXCHANGE);
+    if (exchange != null && exchange.call().operation() == null) {
+      Call call = exchange.call().about(new Address(List.of(name)));
+      HttpResultWriter.holdUntil(context, call.reject(exchange.route().action(), error));
+    }
+    HttpResult result = encode(context, error).withHeader("X-Content-Type-Options", "nosniff");
+    for (var header : error.headers().entrySet()) {
+      result = result.withHeader(header.getKey(), header.getValue());
+    }
+    // Some clients send their password only after a challenge.
+    return result.status() == 401
+        ? result.withHeader("WWW-Authenticate", "Basic realm=\"muster\"")
+        : result;
+  }
+
+  private static void requireAuthorized(Exchange exchange, HttpResult result) {
+    if (result.status() < 400 && exchange.call().operation() == null) {
+      throw new IllegalStateException("The endpoint bypassed the service layer.");
+    }
+  }
+
+  private static String password(String encoded) {
+    try {
+      String pair = new String(Base64.getDecoder().decode(encoded.trim()), StandardCharsets.UTF_8);
+      return pair.substring(pair.indexOf(':') + 1);
+    } catch (IllegalArgumentException malformed) {
+      throw new ServiceException(ErrorCode.INVALID_TOKEN, "Basic credentials must be Base64.");
+    }
+  }
+}

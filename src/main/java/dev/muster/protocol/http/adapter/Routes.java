@@ -1,0 +1,111 @@
+package dev.muster.protocol.http.adapter;
+
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.service.Action;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.http.HttpMethod;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * An adapter's routes, matched against the raw path in the order in which they were added. JAX-RS
+ * would drop trailing slashes, collapse {@code //} and cut {@code ;...}, which changes names.
+ *
+ * <p>Templates are relative to the base path. {@code {name}} matches within one segment, and {@code
+ * {*name}} matches the rest of the path, even if it is empty. A trailing slash is optional.
+ */
+public final class Routes {
+  private static final Pattern TOKEN = Pattern.compile("\\{(\\*?)(\\w+)}|[^{]+");
+
+  private final List<Route> routes = new ArrayList<>();
+
+  Routes() {}
+
+  /** Decodes a request, calls a service and encodes the result. Runs on an event loop. */
+  @FunctionalInterface
+  public interface Handler {
+    Uni<HttpResult> handle(Exchange exchange);
+  }
+
+  /** A route. Its action names the audit event of a request that fails before a service sees it. */
+  record Route(
+      HttpMethod method,
+      String template,
+      Pattern pattern,
+      Action action,
+      boolean isPublic,
+      Handler handler) {}
+
+  record Match(Route route, Matcher parameters) {}
+
+  public Routes get(String template, Action action, Handler handler) {
+    return add(HttpMethod.GET, template, action, false, handler);
+  }
+
+  public Routes put(String template, Action action, Handler handler) {
+    return add(HttpMethod.PUT, template, action, false, handler);
+  }
+
+  public Routes post(String template, Action action, Handler handler) {
+    return add(HttpMethod.POST, template, action, false, handler);
+  }
+
+  public Routes delete(String template, Action action, Handler handler) {
+    return add(HttpMethod.DELETE, template, action, false, handler);
+  }
+
+  /** Adds a route that ignores credentials and has no permissions, such as a login. */
+  public Routes unauthenticated(
+      HttpMethod method, String template, Action action, Handler handler) {
+    return add(method, template, action, true, handler);
+  }
+
+  private Routes add(
+      HttpMethod method, String template, Action action, boolean isPublic, Handler handler) {
+    String regex =
+        TOKEN
+            .matcher(template)
+            .results()
+            .map(
+                token ->
+                    token.group(2) == null
+                        ? Pattern.quote(token.group())
+                        : "(?<" + token.group(2) + (token.group(1).isEmpty() ? ">[^/]+)" : ">.*)"))
+            .collect(Collectors.joining("", "", "/?"));
+    routes.add(
+        new Route(
+            method, template, Pattern.compile(regex, Pattern.DOTALL), action, isPublic, handler));
+    return this;
+  }
+
+  /** Returns the first matching route, or fails with a 404 or 405 error. */
+  Match match(HttpMethod method, String path) {
+    HttpMethod wanted = method.equals(HttpMethod.HEAD) ? HttpMethod.GET : method;
+    Set<String> allowed = new TreeSet<>();
+    for (Route route : routes) {
+      Matcher matcher = route.pattern().matcher(path);
+      if (matcher.matches()) {
+        if (route.method().equals(wanted)) {
+          return new Match(route, matcher);
+        }
+        allowed.add(route.method().name());
+      }
+    }
+    throw allowed.isEmpty()
+        ? unsupported()
+        : new ServiceException(
+                ErrorCode.METHOD_NOT_ALLOWED, "This endpoint does not support the request method.")
+            .header("Allow", String.join(", ", allowed));
+  }
+
+  static ServiceException unsupported() {
+    return new ServiceException(ErrorCode.NOT_FOUND, "Muster does not implement this endpoint.");
+  }
+}
