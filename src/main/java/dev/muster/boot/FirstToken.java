@@ -24,14 +24,14 @@ import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 
 /**
- * Gives a cluster that lets in by tokens its first one: an administrator's, in a file that only its
- * owner can read. It is not printed, for what is printed is collected, and kept.
+ * Creates a cluster's initial admin token, in a file that only its owner can read. The token is
+ * never logged.
+ *
+ * <p>Every node proposes one, and the first proposal wins. A node saves its proposal beforehand, so
+ * that a crash cannot lose it, but gives the file its final name only once the token is valid.
  */
 @Singleton
 class FirstToken {
-  /** Below the data directory. */
-  static final String FILE = "admin-token";
-
   private static final Logger LOG = Logger.getLogger("muster");
   private static final String NAME = "admin";
   private static final long RETRY_SECONDS = 2;
@@ -39,19 +39,21 @@ class FirstToken {
   private final Tokens tokens;
   private final Journal journal;
   private final Path file;
+  private final Path pending;
   private volatile boolean stopped;
-  private volatile boolean told;
+  private volatile boolean warned;
 
   FirstToken(Tokens tokens, Journal journal, MusterConfig config) {
     this.tokens = tokens;
     this.journal = journal;
-    this.file = config.data().dir().resolve(FILE).toAbsolutePath();
+    this.file = config.data().dir().resolve("admin-token").toAbsolutePath();
+    this.pending = file.resolveSibling("admin-token.pending");
   }
 
   void start(@Observes StartupEvent event, Admittance admittance) throws IOException {
     if (admittance == Admittance.TOKENS) {
-      // One that was kept may have become a token, whatever came in between.
-      attempt(Files.exists(file) ? Files.readString(file).trim() : tokens.draw(NAME));
+      Path saved = Files.exists(file) ? file : pending;
+      propose(Files.exists(saved) ? Files.readString(saved).trim() : tokens.draw(NAME), saved);
     }
   }
 
@@ -59,75 +61,73 @@ class FirstToken {
     stopped = true;
   }
 
-  /** Until the cluster answers: it may have no majority yet. */
-  private void attempt(String text) {
+  /** Retries until the cluster responds, because it may have no quorum yet. */
+  private void propose(String token, Path saved) {
     CompletableFuture<Boolean> created;
     try {
-      created = tokens.createFirst(text, () -> keep(text));
-    } catch (AccessException noToken) {
-      LOG.debugf("%s does not contain a token", file);
+      created = tokens.createFirst(token, () -> save(token, saved));
+    } catch (AccessException malformed) {
+      LOG.debugf("%s does not contain a token", saved);
       return;
     }
     var unused =
         created.whenComplete(
-            (first, failure) -> {
+            (won, failure) -> {
               if (failure == null) {
-                settle(text, first);
+                finish(token, saved, won);
               } else if (!stopped) {
-                tell(failure);
+                warnOnce(failure);
                 CompletableFuture.delayedExecutor(RETRY_SECONDS, TimeUnit.SECONDS)
-                    .execute(() -> attempt(text));
+                    .execute(() -> propose(token, saved));
               }
             });
   }
 
-  /** Once: it is tried again and again. */
-  private void tell(Throwable failure) {
+  private void warnOnce(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    if (!told && !(cause instanceof UnavailableException)) {
-      told = true;
+    if (!warned && !(cause instanceof UnavailableException)) {
+      warned = true;
       LOG.warn("The initial admin token has not been created yet; retrying", cause);
     }
   }
 
-  private void settle(String text, boolean first) {
-    if (first) {
+  private void finish(String token, Path saved, boolean won) {
+    if (won) {
       var unused =
           journal.record(
               Attempt.byNode(
                   "token.create", "access/tokens/" + NAME, Map.of("roles", Role.ADMIN.name())));
-      LOG.infof("The initial admin token is in %s. Move it to a safe place.", file);
-      return;
     }
     try {
-      tokens.authenticate(text);
-    } catch (AccessException ofNobody) {
-      forget(text); // another node was faster
-    }
-  }
-
-  private void forget(String text) {
-    try {
-      if (Files.exists(file) && Files.readString(file).trim().equals(text)) {
-        Files.delete(file);
+      if (!won && !isValid(token)) {
+        Files.deleteIfExists(saved);
+      } else if (saved.equals(pending)) {
+        SmallFile.rename(pending, file);
+        LOG.infof("The initial admin token is in %s. Move it to a safe place.", file);
       }
-    } catch (IOException stays) {
-      LOG.debugf(stays, "Cannot delete %s, which contains no valid token", file);
+    } catch (IOException failure) {
+      LOG.warnf(failure, "Cannot rename or delete %s", saved);
     }
   }
 
-  private void keep(String text) {
+  /** An attempt that timed out or preceded a restart may have won. */
+  private boolean isValid(String token) {
     try {
-      if (!Files.exists(file)) {
-        Files.createDirectories(file.getParent());
-        write(text);
-      }
-    } catch (IOException failed) {
-      throw new UncheckedIOException("Cannot write the initial admin token to " + file, failed);
+      tokens.authenticate(token);
+      return true;
+    } catch (AccessException invalid) {
+      return false;
     }
   }
 
-  private void write(String text) throws IOException {
-    SmallFile.write(file, text, DataDirectory.ownerOnly(file, "rw-------"));
+  private static void save(String token, Path saved) {
+    try {
+      if (!Files.exists(saved)) {
+        Files.createDirectories(saved.getParent());
+        SmallFile.write(saved, token, DataDirectory.ownerOnly(saved, "rw-------"));
+      }
+    } catch (IOException failure) {
+      throw new UncheckedIOException("Cannot write the initial admin token to " + saved, failure);
+    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.muster.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -27,6 +28,11 @@ class AccessIT {
     Path logs = Path.of("target", "cluster-logs", "AccessIT");
     try (MusterCluster cluster = new MusterCluster(3, data, logs)) {
       cluster.nodes().forEach(node -> node.set("muster.access.tokens-on-loopback", "true"));
+      MusterProcess alone = cluster.nodes().get(0).start();
+      Path proposal = alone.data().resolve("admin-token.pending");
+      Await.until(
+          MusterProcess.READY_WITHIN, () -> "a token is proposed", () -> Files.exists(proposal));
+      assertFalse(Files.exists(file(alone)), "A token that is not valid yet must not be offered.");
       cluster.start();
       List<Path> files = cluster.nodes().stream().map(AccessIT::file).toList();
       Await.until(

@@ -125,7 +125,14 @@ final class Pods implements AutoCloseable {
           }
           return !token.isEmpty();
         });
-    processes.forEach(pod -> pod.answersAt(uri(pod)));
+    MusterClient client = new MusterClient(MusterProcess.READY_WITHIN);
+    for (MusterProcess pod : processes) {
+      pod.answersAt(uri(pod));
+      Await.until(
+          MusterProcess.READY_WITHIN,
+          () -> "the token is replicated to " + pod.name(),
+          () -> client.get(pod.uri(), "/api/v1/namespaces").status() == 200);
+    }
   }
 
   /** Ends a pod and starts another one with its name and its volume, which all can look up. */
