@@ -27,6 +27,7 @@ import dev.muster.raft.DataDirectory;
 import dev.muster.raft.RaftConfig;
 import dev.muster.raft.RaftLedger;
 import dev.muster.raft.log.LogOptions;
+import dev.muster.service.config.rollout.RegisteredInstances;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Instance;
@@ -77,6 +78,7 @@ class LedgerProducer {
                   new HistoryReaper(ledger, System::currentTimeMillis),
                   new RolloutProgress(
                       ledger,
+                      new RegisteredInstances(),
                       System::currentTimeMillis,
                       attempt -> {
                         var unused = journal.get().record(attempt); // it logs what fails

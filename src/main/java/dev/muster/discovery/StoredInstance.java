@@ -151,7 +151,7 @@ public final class StoredInstance {
   }
 
   /** The address alone, much cheaper than all of it: for looking through very many. */
-  static String address(Bytes stored) {
+  public static String address(Bytes stored) {
     byte[] array = stored.array();
     int start = fieldsOffset(stored) + ADDRESS_START.length();
     int end = start;

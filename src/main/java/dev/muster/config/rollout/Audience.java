@@ -112,6 +112,10 @@ public record Audience(
             .formatted(place, percent));
   }
 
+  boolean includesAddress(String address) {
+    return addresses.stream().anyMatch(range -> contains(range, address));
+  }
+
   private static boolean contains(AddressRange range, String address) {
     try {
       return range.contains(AddressRange.literal(address));

@@ -14,13 +14,21 @@ import org.pcollections.PSortedMap;
  * A rollout's audience and schedule. Immutable.
  *
  * @param failuresMax how many clients may report a failure; one more halts the rollout
+ * @param service the service that the {@link HealthGate} watches; empty for none
  * @param why the human-readable reason for a pause or halt; may be empty
  * @param approvals those of the {@code ChangeRequest} that started it, valid for all its steps
  */
 public record RolloutPlan(
-    Audience audience, RolloutSteps steps, int failuresMax, Pace pace, String why, int approvals) {
+    Audience audience,
+    RolloutSteps steps,
+    int failuresMax,
+    String service,
+    Pace pace,
+    String why,
+    int approvals) {
   private static final String STEPS = "steps";
   private static final String FAILURES = "failures";
+  private static final String SERVICE = "service";
   private static final String PACE = "pace";
   private static final String WHY = "why";
   private static final String APPROVALS = "approvals";
@@ -44,7 +52,7 @@ public record RolloutPlan(
 
   /** Creates a running plan. */
   public static RolloutPlan of(Audience audience, RolloutSteps steps, int failuresMax) {
-    return new RolloutPlan(audience, steps, failuresMax, Pace.RUNNING, "", 0);
+    return new RolloutPlan(audience, steps, failuresMax, "", Pace.RUNNING, "", 0);
   }
 
   /** Creates a running plan at its first step. */
@@ -56,25 +64,30 @@ public record RolloutPlan(
   }
 
   public RolloutPlan with(Audience other) {
-    return new RolloutPlan(other, steps, failuresMax, pace, why, approvals);
+    return new RolloutPlan(other, steps, failuresMax, service, pace, why, approvals);
   }
 
   /** Returns a copy with another pace. A long reason is truncated. */
   public RolloutPlan at(Pace other, String reason) {
     String shortened = Deliveries.shortened(reason, ConfigLimits.ROLLOUT_WHY_CHARS_MAX);
-    return new RolloutPlan(audience, steps, failuresMax, other, shortened, approvals);
+    return new RolloutPlan(audience, steps, failuresMax, service, other, shortened, approvals);
+  }
+
+  public RolloutPlan gatedBy(String otherService) {
+    return new RolloutPlan(audience, steps, failuresMax, otherService, pace, why, approvals);
   }
 
   public RolloutPlan approvedBy(int count) {
-    return new RolloutPlan(audience, steps, failuresMax, pace, why, count);
+    return new RolloutPlan(audience, steps, failuresMax, service, pace, why, count);
   }
 
-  /** Carries over approvals only if the audience, steps and failure limit are unchanged. */
+  /** Carries over approvals only if the audience, steps and safeguards are unchanged. */
   RolloutPlan insteadOf(RolloutPlan before) {
     boolean isSame =
         audience.equals(before.audience)
             && steps.equals(before.steps)
-            && failuresMax == before.failuresMax;
+            && failuresMax == before.failuresMax
+            && service.equals(before.service);
     return approvedBy(isSame ? before.approvals : 0);
   }
 
@@ -85,6 +98,7 @@ public record RolloutPlan(
         && audience.equals(before.audience)
         && steps.equals(before.steps)
         && failuresMax == before.failuresMax
+        && service.equals(before.service)
         && approvals <= before.approvals;
   }
 
@@ -98,6 +112,7 @@ public record RolloutPlan(
         Audience.of(attributes),
         RolloutSteps.parse(attributes.getOrDefault(STEPS, "")),
         Integer.parseInt(attributes.getOrDefault(FAILURES, "0")),
+        attributes.getOrDefault(SERVICE, ""),
         Pace.valueOf(attributes.getOrDefault(PACE, Pace.RUNNING.name())),
         attributes.getOrDefault(WHY, ""),
         Integer.parseInt(attributes.getOrDefault(APPROVALS, "0")));
@@ -111,6 +126,7 @@ public record RolloutPlan(
             .plus(FAILURES, Integer.toString(failuresMax))
             .plus(PACE, pace.name())
             .plus(WHY, why);
+    all = service.isEmpty() ? all.minus(SERVICE) : all.plus(SERVICE, service);
     return approvals == 0 ? all : all.plus(APPROVALS, Integer.toString(approvals));
   }
 }

@@ -32,14 +32,17 @@ import org.pcollections.TreePMap;
 
 /**
  * A leader task that advances rollouts on schedule, promotes them at 100 percent, and halts them
- * when too many clients report failures. Each step is applied once, and only if the rollout has not
- * changed meanwhile. Timing compares the writing node's clock with the leader's.
+ * when too many clients report failures or turn unhealthy. Each step is applied once, and only if
+ * the rollout has not changed meanwhile. Timing compares the writing node's clock with the
+ * leader's.
  */
 public final class RolloutProgress implements Duty {
   static final int COMMANDS_UNDER_WAY_MAX = 64;
+  private static final long HEALTH_INTERVAL_MILLIS = 1_000;
 
   private final Ledger ledger;
   private final Rollouts rollouts;
+  private final HealthGate.Registry registry;
   private final LongSupplier clockMillis;
   private final Consumer<Attempt> journal;
 
@@ -58,9 +61,14 @@ public final class RolloutProgress implements Duty {
    * @param clockMillis the clock that entries are stamped with
    * @param journal receives the audit events that do not fit in the data budget
    */
-  public RolloutProgress(Ledger ledger, LongSupplier clockMillis, Consumer<Attempt> journal) {
+  public RolloutProgress(
+      Ledger ledger,
+      HealthGate.Registry registry,
+      LongSupplier clockMillis,
+      Consumer<Attempt> journal) {
     this.ledger = ledger;
     this.rollouts = new Rollouts(ledger);
+    this.registry = registry;
     this.clockMillis = clockMillis;
     this.journal = journal;
   }
@@ -110,10 +118,17 @@ public final class RolloutProgress implements Duty {
       seenRevision = -1; // Continue on the next tick.
       return;
     }
-    List<Deliveries.DeliveryRecord> failures =
-        Deliveries.of(state, namespace, rollout.item(), rollout.revision()).stream()
-            .filter(record -> record.result() == Deliveries.Result.FAILED)
-            .toList();
+    var deliveries = Deliveries.of(state, namespace, rollout.item(), rollout.revision());
+    String service = rollout.plan().service();
+    var health = HealthGate.Assessment.UNGATED;
+    if (!service.isEmpty()) {
+      health =
+          HealthGate.assess(
+              rollout, deliveries, registry.instances(state, namespace, service), now);
+      dueMillis = Math.min(dueMillis, now + HEALTH_INTERVAL_MILLIS);
+    }
+    var failures =
+        deliveries.stream().filter(record -> record.result() == Deliveries.Result.FAILED).toList();
     Integer next = rollout.next();
     Outcome.Refused forbidden =
         next == null ? null : ChangeRule.refusal(state, namespace, rollout.plan());
@@ -121,19 +136,22 @@ public final class RolloutProgress implements Duty {
       String why =
           "%d client(s) failed to apply the new content. %s: %s"
               .formatted(failures.size(), failures.get(0).client(), failures.get(0).failure());
-      propose(
-          path,
-          change(List.of(tenure.fence()), namespace, rollout, rollout.plan().at(Pace.HALTED, why)));
+      stop(namespace, rollout, Pace.HALTED, why);
+    } else if (health.failed().size() > rollout.plan().failuresMax()) {
+      String why =
+          "%d canary instance(s) of '%s' turned unhealthy: %s"
+              .formatted(health.failed().size(), service, String.join(", ", health.failed()));
+      stop(namespace, rollout, Pace.HALTED, why);
+    } else if (health.settling()) {
+      return; // Hold the step until the instance recovers or fails.
     } else if (next != null && now < rollout.dueMillis()) {
       dueMillis = Math.min(dueMillis, rollout.dueMillis());
+    } else if (next != null && health.absent()) {
+      String why =
+          "No client that received the new content is a healthy instance of '" + service + "'.";
+      stop(namespace, rollout, Pace.HALTED, why);
     } else if (forbidden != null) {
-      propose(
-          path,
-          change(
-              List.of(tenure.fence()),
-              namespace,
-              rollout,
-              rollout.plan().at(Pace.PAUSED, forbidden.detail())));
+      stop(namespace, rollout, Pace.PAUSED, forbidden.detail());
     } else if (next != null && next == RolloutSteps.PUBLISHED) {
       propose(path, promote(tenure.fence(), namespace, rollout));
     } else if (next != null) {
@@ -141,6 +159,12 @@ public final class RolloutProgress implements Duty {
       List<Guard> guards = List.of(tenure.fence(), ChangeRule.unchanged(state, namespace));
       propose(path, change(guards, namespace, rollout, rollout.plan().with(more)));
     }
+  }
+
+  private void stop(String namespace, Rollout rollout, Pace pace, String why) {
+    propose(
+        Rollouts.of(namespace, rollout.item()),
+        change(List.of(tenure.fence()), namespace, rollout, rollout.plan().at(pace, why)));
   }
 
   private CompletableFuture<Reply> change(

@@ -34,6 +34,7 @@ import dev.muster.duty.Tenure;
 import dev.muster.ledger.LocalLedger;
 import dev.muster.ledger.Precondition;
 import dev.muster.selector.Selector;
+import dev.muster.service.config.rollout.RegisteredInstances;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -53,7 +54,7 @@ class RequestedRolloutsTest {
   private final Rollouts rollouts = new Rollouts(ledger);
   private final ChangeRequests requests = new ChangeRequests(ledger);
   private final RolloutProgress progress =
-      new RolloutProgress(ledger, () -> clockMillis, any -> {});
+      new RolloutProgress(ledger, new RegisteredInstances(), () -> clockMillis, any -> {});
 
   @BeforeEach
   void demandApproval() {

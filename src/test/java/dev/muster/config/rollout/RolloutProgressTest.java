@@ -30,6 +30,7 @@ import dev.muster.ledger.LocalLedger;
 import dev.muster.ledger.Precondition;
 import dev.muster.raft.Await;
 import dev.muster.selector.Selector;
+import dev.muster.service.config.rollout.RegisteredInstances;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -62,7 +63,7 @@ class RolloutProgressTest {
           });
 
   private RolloutProgress progress() {
-    return new RolloutProgress(ledger, () -> clockMillis, this::tell);
+    return new RolloutProgress(ledger, new RegisteredInstances(), () -> clockMillis, this::tell);
   }
 
   private void tell(Attempt attempt) {

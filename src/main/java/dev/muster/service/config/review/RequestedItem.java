@@ -52,14 +52,21 @@ public record RequestedItem(
    * @param steps such as {@code 5:10m,25:1h,100}; must end with 100
    * @param where a label selector for the canary clients
    * @param failures how many client failures are tolerated; 0 if omitted
+   * @param service the service whose canary instances must stay healthy
    */
   @Schema(requiredProperties = "steps")
   public record PlannedRollout(
-      @Nullable String steps, @Nullable String where, @Nullable Integer failures) {
+      @Nullable String steps,
+      @Nullable String where,
+      @Nullable Integer failures,
+      @Nullable String service) {
     static PlannedRollout of(RolloutPlan plan) {
       String where = plan.audience().where().toString();
       return new PlannedRollout(
-          plan.steps().toString(), where.isEmpty() ? null : where, plan.failuresMax());
+          plan.steps().toString(),
+          where.isEmpty() ? null : where,
+          plan.failuresMax(),
+          plan.service().isEmpty() ? null : plan.service());
     }
   }
 

@@ -6,6 +6,7 @@ import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.Pace;
 import dev.muster.config.rollout.RolloutSteps;
+import dev.muster.discovery.InstanceKey;
 import dev.muster.selector.AddressRange;
 import dev.muster.selector.Selector;
 import dev.muster.service.ServiceException;
@@ -30,6 +31,7 @@ public record RolloutSpec(
     @Nullable List<AddressRange> addresses,
     @Nullable RolloutSteps steps,
     @Nullable Integer failuresMax,
+    @Nullable String service,
     @Nullable Pace pace) {
 
   public RolloutSpec {
@@ -38,8 +40,13 @@ public record RolloutSpec(
     }
   }
 
+  /** Validates the service of a health gate. An empty name means no gate. */
+  public static String checkService(String name) {
+    return name.isEmpty() ? name : InstanceKey.servicePath("any", name).name();
+  }
+
   public boolean isEmpty() {
-    return !hasTargets() && failuresMax == null && pace == null;
+    return !hasTargets() && failuresMax == null && service == null && pace == null;
   }
 
   boolean hasTargets() {
@@ -65,6 +72,7 @@ public record RolloutSpec(
                 requireNonNullElse(addresses, audience.addresses())),
             requireNonNullElse(steps, before.steps()),
             requireNonNullElse(failuresMax, before.failuresMax()),
+            requireNonNullElse(service, before.service()),
             before.pace(),
             before.why(),
             before.approvals());

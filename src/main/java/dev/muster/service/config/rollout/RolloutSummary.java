@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param why why it is paused or halted
  * @param next the percentage of the next automatic step
  * @param failures how many client failures are tolerated
+ * @param service the service whose canary instances must stay healthy
  */
 public record RolloutSummary(
     String name,
@@ -30,6 +31,7 @@ public record RolloutSummary(
     @Nullable Integer next,
     @Nullable String nextAt,
     int failures,
+    @Nullable String service,
     String author,
     String message,
     String contentType,
@@ -54,6 +56,7 @@ public record RolloutSummary(
         next,
         next == null ? null : Instant.ofEpochMilli(rollout.dueMillis()).toString(),
         plan.failuresMax(),
+        plan.service().isEmpty() ? null : plan.service(),
         rollout.publication().author(),
         rollout.publication().message(),
         Configs.contentType(rollout.content()),

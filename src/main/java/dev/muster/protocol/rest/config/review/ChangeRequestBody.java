@@ -14,6 +14,7 @@ import dev.muster.selector.Selector;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.ServiceException;
 import dev.muster.service.config.review.RequestedItem.PlannedRollout;
+import dev.muster.service.config.rollout.RolloutSpec;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -161,7 +162,8 @@ public record ChangeRequestBody(
         rollout.where() == null
             ? Selector.all()
             : parse(field + ".rollout.where", rollout.where(), Selector::parse);
-    return RolloutPlan.of(steps, where, rollout.failures() == null ? 0 : rollout.failures());
+    return RolloutPlan.of(steps, where, rollout.failures() == null ? 0 : rollout.failures())
+        .gatedBy(RolloutSpec.checkService(Objects.requireNonNullElse(rollout.service(), "")));
   }
 
   private static <T> T parse(String field, String text, Function<String, T> parser) {

@@ -48,6 +48,9 @@ public record RolloutParams(
         @Min(0)
         @Max(ConfigLimits.ROLLOUT_FAILURES_MAX)
         @Nullable Integer failures,
+    @Parameter(description = "Halts the rollout if canary instances of this service turn unhealthy")
+        @RestQuery
+        @Nullable String service,
     @Parameter(
             description =
                 "`paused` holds the current step; `halted` returns all clients to the published content")
@@ -64,6 +67,7 @@ public record RolloutParams(
         parse("addresses", addresses, text -> split(text, AddressRange::parse)),
         parse("steps", steps, RolloutSteps::parse),
         failures,
+        parse("service", service, RolloutSpec::checkService),
         pace(state));
   }
 

@@ -182,7 +182,7 @@ class RolloutResourceTest extends WaitingRequests {
 
   @Test
   void howItGoesOnIsShownAndChanged() {
-    begin("?steps=5:10m,25:1h,100&failures=2", "max: 2").statusCode(201);
+    begin("?steps=5:10m,25:1h,100&failures=2&service=cart", "max: 2").statusCode(201);
     given()
         .get(rollout)
         .then()
@@ -190,7 +190,8 @@ class RolloutResourceTest extends WaitingRequests {
         .body("rollout.percent", equalTo(5))
         .body("rollout.steps", equalTo("5:10m,25:1h,100"))
         .body("rollout.next", equalTo(25))
-        .body("rollout.failures", equalTo(2));
+        .body("rollout.failures", equalTo(2))
+        .body("rollout.service", equalTo("cart"));
     String etag = etag(rollout);
     given().post(rollout + "?state=paused&message=lunch").then().statusCode(200);
     given()

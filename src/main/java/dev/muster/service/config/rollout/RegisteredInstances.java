@@ -1,0 +1,36 @@
+package dev.muster.service.config.rollout;
+
+import dev.muster.config.rollout.HealthGate;
+import dev.muster.config.rollout.HealthGate.InstanceHealth;
+import dev.muster.core.Node;
+import dev.muster.core.State;
+import dev.muster.discovery.Health;
+import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.InstanceStatus;
+import dev.muster.discovery.StoredInstance;
+import java.util.List;
+
+/** Connects rollouts to service discovery. */
+public final class RegisteredInstances implements HealthGate.Registry {
+  @Override
+  public List<InstanceHealth> instances(State state, String namespace, String service) {
+    Node parent = state.tree().find(InstanceKey.servicePath(namespace, service));
+    return parent == null
+        ? List.of()
+        : InstanceKey.instances(parent).entrySet().stream()
+            .map(child -> health(child.getKey(), child.getValue()))
+            .toList();
+  }
+
+  private static InstanceHealth health(String id, Node node) {
+    Long since =
+        InstanceStatus.health(node) != Health.CRITICAL
+            ? null
+            : InstanceStatus.of(node).components().values().stream()
+                .filter(component -> component.health() == Health.CRITICAL)
+                .map(InstanceStatus.Component::sinceMillis)
+                .min(Long::compare)
+                .orElse(null);
+    return new InstanceHealth(id, StoredInstance.address(node.data()), since);
+  }
+}

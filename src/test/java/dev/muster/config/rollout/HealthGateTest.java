@@ -1,0 +1,166 @@
+package dev.muster.config.rollout;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import dev.muster.config.Namespaces;
+import dev.muster.config.delivery.DeliveryRecorder;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.Publication;
+import dev.muster.config.rollout.RolloutPlan.Pace;
+import dev.muster.core.Bytes;
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.core.Life;
+import dev.muster.core.Path;
+import dev.muster.core.Reply;
+import dev.muster.discovery.Health;
+import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.InstanceStatus;
+import dev.muster.discovery.Registration;
+import dev.muster.discovery.StoredInstance;
+import dev.muster.duty.Tenure;
+import dev.muster.ledger.LocalLedger;
+import dev.muster.ledger.Precondition;
+import dev.muster.selector.Selector;
+import dev.muster.service.config.rollout.RegisteredInstances;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
+class HealthGateTest {
+  private static final Precondition NONE = new Precondition.None();
+  private static final long STEP_MILLIS = 60_000;
+
+  private long now = 1_000_000;
+  private final LocalLedger ledger = new LocalLedger(() -> now, Runnable::run);
+  private final DeliveryRecorder deliveries =
+      new DeliveryRecorder(ledger, "here", () -> now, (task, delay) -> task.run(), () -> {});
+  private final RolloutProgress progress =
+      new RolloutProgress(ledger, new RegisteredInstances(), () -> now, event -> {});
+
+  @BeforeEach
+  void publish() {
+    new Namespaces(ledger).put("n", "", NONE).join();
+    new Configs(ledger)
+        .put("n", "x", "text/plain", Bytes.utf8("1"), Publication.ANONYMOUS, NONE)
+        .join();
+    progress.begin(new Tenure(put(Tenure.PATH, Bytes.EMPTY, TreePMap.empty())));
+    instance(1, Health.PASSING);
+    instance(2, Health.PASSING);
+  }
+
+  @AfterEach
+  void close() {
+    ledger.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cart-1", "10.0.0.1", "cart@10.0.0.1"})
+  void haltsWhenACanaryStaysCritical(String client) {
+    start(0, client);
+    instance(1, Health.CRITICAL);
+    assertEquals(Pace.RUNNING, after(HealthGate.SETTLE_MILLIS - 1_000).pace());
+    RolloutPlan plan = after(1_000);
+    assertEquals(Pace.HALTED, plan.pace());
+    assertEquals("1 canary instance(s) of 'cart' turned unhealthy: cart-1", plan.why());
+  }
+
+  @Test
+  void ignoresInstancesThatDoNotRunTheCanary() {
+    start(0, "cart-1");
+    instance(2, Health.CRITICAL);
+    assertEquals(50, after(STEP_MILLIS).audience().percent());
+  }
+
+  @Test
+  void ignoresInstancesThatWereAlreadyCritical() {
+    instance(2, Health.CRITICAL);
+    now++;
+    start(0, "cart-1", "cart-2");
+    assertEquals(50, after(STEP_MILLIS).audience().percent());
+  }
+
+  @Test
+  void toleratesTheConfiguredFailures() {
+    start(1, "cart-1", "cart-2");
+    instance(2, Health.CRITICAL);
+    assertEquals(50, after(STEP_MILLIS).audience().percent());
+  }
+
+  @Test
+  void holdsTheStepUntilACanaryRecovers() {
+    start(0, "cart-1");
+    now += STEP_MILLIS;
+    instance(1, Health.CRITICAL);
+    assertEquals(5, after(1_000).audience().percent());
+    instance(1, Health.PASSING);
+    assertEquals(50, after(1_000).audience().percent());
+  }
+
+  @Test
+  void haltsAtTheNextStepIfNoCanaryRegistered() {
+    start(0, "cart-3");
+    assertEquals(Pace.RUNNING, after(STEP_MILLIS - 1).pace());
+    assertEquals(Pace.HALTED, after(1).pace());
+  }
+
+  @Test
+  void removingTheGateNeedsNewApprovals() {
+    start(0);
+    RolloutPlan approved = after(0).approvedBy(2);
+    assertEquals(0, approved.gatedBy("").insteadOf(approved).approvals());
+    assertFalse(approved.gatedBy("").at(Pace.PAUSED, "").isPauseOf(approved));
+  }
+
+  private void start(int failuresMax, String... canaries) {
+    var plan =
+        RolloutPlan.of(RolloutSteps.parse("5:1m,50:1h,100"), Selector.all(), failuresMax)
+            .gatedBy("cart");
+    new Rollouts(ledger)
+        .put(
+            "n",
+            "x",
+            new Content("text/plain", Bytes.utf8("2")),
+            plan,
+            0,
+            Publication.ANONYMOUS,
+            NONE)
+        .join();
+    for (String client : canaries) {
+      deliveries
+          .said("n", "x", client, Rollouts.find(ledger.local(), "n", "x").revision(), null)
+          .join();
+    }
+  }
+
+  private RolloutPlan after(long millis) {
+    now += millis;
+    progress.tick(0);
+    return Rollouts.find(ledger.local(), "n", "x").plan();
+  }
+
+  private void instance(int number, Health health) {
+    put(
+        new InstanceKey("n", "cart", "cart-" + number).path(),
+        StoredInstance.encode(Registration.of("10.0.0." + number, 80), null),
+        InstanceStatus.none().with(InstanceStatus.HEARTBEAT, health, "", now).in(TreePMap.empty()));
+  }
+
+  private long put(Path path, Bytes data, PSortedMap<String, String> attributes) {
+    List<Change> changes =
+        List.of(
+            new Change.Ensure(path.parent(), Life.persistent()),
+            new Change.Put(path, data, attributes));
+    return assertInstanceOf(
+            Reply.Done.class, ledger.submit(new Command.Transact(List.of(), changes)).join())
+        .revision();
+  }
+}
