@@ -125,7 +125,8 @@ public final class Json {
     }
   }
 
-  private static ServiceException problem(IOException error) {
+  /** Converts a decoding failure to an error that names the field but no Java class. */
+  public static ServiceException problem(IOException error) {
     if (error instanceof SurrogateCheck.BrokenException broken) {
       String field = field(broken);
       return new ServiceException(

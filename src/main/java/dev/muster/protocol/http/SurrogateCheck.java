@@ -30,7 +30,7 @@ public final class SurrogateCheck {
     }
   }
 
-  static Module module() {
+  public static Module module() {
     return new SimpleModule()
         .addDeserializer(String.class, new Values())
         .addKeyDeserializer(String.class, new Keys());

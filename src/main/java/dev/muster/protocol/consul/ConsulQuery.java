@@ -1,0 +1,107 @@
+package dev.muster.protocol.consul;
+
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.watch.ReadOptions;
+import io.smallrye.mutiny.Uni;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * The consistency mode and blocking options of a read.
+ *
+ * @param index the {@code X-Consul-Index} that the client has, or 0 to respond at once
+ */
+public record ConsulQuery(boolean stale, boolean consistent, long index, Duration timeout) {
+  /** Longer waits end early, before the connection's idle timeout. Clients then ask again. */
+  private static final Duration WAIT_MAX = Duration.ofSeconds(RequestLimits.WAIT_SECONDS_MAX);
+
+  public static ConsulQuery of(Exchange exchange) {
+    boolean stale = exchange.has("stale") || exchange.has("max_stale") || exchange.has("cached");
+    if (stale && exchange.has("consistent")) {
+      throw ServiceException.invalidParameter("consistent", "conflicts with 'stale' and 'cached'");
+    }
+    long index = unsigned(exchange, "index");
+    Duration wait = GoDuration.parse("wait time", exchange.parameter("wait", "0"));
+    return new ConsulQuery(
+        stale,
+        exchange.has("consistent"),
+        index < 0 ? Long.MAX_VALUE : index,
+        wait.isZero() || wait.compareTo(WAIT_MAX) > 0 ? WAIT_MAX : wait);
+  }
+
+  /** Parses an unsigned 64-bit parameter, which is 0 if absent. */
+  public static long unsigned(Exchange exchange, String name) {
+    try {
+      return Long.parseUnsignedLong(exchange.parameter(name, "0"));
+    } catch (NumberFormatException malformed) {
+      throw ServiceException.invalidParameter(name, "must be an unsigned 64-bit integer");
+    }
+  }
+
+  /** Adds the headers that clients require on every query response, including a 404. */
+  public static HttpResult withIndex(HttpResult result, long version) {
+    return result
+        .withHeader("X-Consul-Index", Long.toString(Math.max(1, version)))
+        .withHeader("X-Consul-KnownLeader", "true")
+        .withHeader("X-Consul-LastContact", "0");
+  }
+
+  /**
+   * Runs a blocking query. A timeout responds with the current value.
+   *
+   * @param read calls a service, perhaps several times. Its version becomes the index, so it must
+   *     never decrease, and a missing resource must be a value with a version, not an error.
+   * @param encode runs on a worker if the result is large
+   */
+  public <T> Uni<HttpResult> run(
+      Function<ReadOptions, Uni<Versioned<T>>> read, Function<T, HttpResult> encode) {
+    // Consul's default mode reads from the leader, so clients expect to see every completed write.
+    Uni<Versioned<T>> result = index == 0 ? read.apply(immediate(!stale)) : block(read);
+    return result.flatMap(
+        found ->
+            Workers.run(
+                found.large(), () -> withIndex(encode.apply(found.get()), found.version())));
+  }
+
+  private <T> Uni<Versioned<T>> block(Function<ReadOptions, Uni<Versioned<T>>> read) {
+    return await(read, index == 1 ? List.of(Versioned.ABSENT, index) : List.of(index))
+        .flatMap(
+            found ->
+                Math.max(1, found.version()) < index
+                    ? catchUp(read)
+                    : Uni.createFrom().item(found));
+  }
+
+  /**
+   * Handles an index above the resource's. Either this node lags, or the index is from another
+   * resource, or it is from another cluster and the client must learn that at once.
+   */
+  private <T> Uni<Versioned<T>> catchUp(Function<ReadOptions, Uni<Versioned<T>>> read) {
+    return read.apply(immediate(true))
+        .flatMap(
+            found ->
+                found.version() > index || found.revision() < index
+                    ? Uni.createFrom().item(found)
+                    : await(read, List.of(found.version())));
+  }
+
+  private <T> Uni<Versioned<T>> await(
+      Function<ReadOptions, Uni<Versioned<T>>> read, List<Long> known) {
+    return read.apply(new ReadOptions(consistent, 0, known, timeout))
+        .flatMap(
+            found ->
+                found.isUnchanged()
+                    ? read.apply(immediate(consistent))
+                    : Uni.createFrom().item(found));
+  }
+
+  private static ReadOptions immediate(boolean linearizable) {
+    return new ReadOptions(linearizable, 0, List.of(), Duration.ZERO);
+  }
+}
