@@ -14,6 +14,7 @@
   <modules>
     <module>muster</module>
     <module>openapi</module>
+    <module>consul</module>
     <module>kafka</module>
     <module>dubbo</module>
     <module>hadoop</module>
