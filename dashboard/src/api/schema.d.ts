@@ -2562,6 +2562,7 @@ export interface components {
             name: string;
         };
         GrpcCheck: {
+            address?: string;
             /** Format: int32 */
             healthyThreshold?: number;
             id: string;
@@ -2650,6 +2651,7 @@ export interface components {
             next?: string;
         };
         HttpCheck: {
+            address?: string;
             bodyContains?: string;
             /** @description For example `200-299,304` */
             expectedStatus?: string;
@@ -3919,6 +3921,7 @@ export interface components {
             waiters: number;
         };
         TcpCheck: {
+            address?: string;
             /** Format: int32 */
             healthyThreshold?: number;
             id: string;

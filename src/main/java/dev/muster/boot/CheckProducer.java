@@ -1,5 +1,6 @@
 package dev.muster.boot;
 
+import dev.muster.access.Admittance;
 import dev.muster.discovery.Verdicts;
 import dev.muster.discovery.check.AddressPolicy;
 import dev.muster.discovery.check.CheckListener;
@@ -17,10 +18,11 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import org.eclipse.microprofile.config.Config;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Makes and starts what runs active checks, if the operator has allowed addresses for them. */
+/** Starts active health checks, if any addresses may be probed. */
 class CheckProducer {
   private static final Logger LOG = Logger.getLogger("muster");
 
@@ -37,7 +39,16 @@ class CheckProducer {
 
   @Produces
   @Singleton
-  AddressPolicy policy(MusterConfig config) {
+  AddressPolicy policy(MusterConfig config, Config raw, Admittance admittance) {
+    // The mapping cannot tell an empty value, which disables checks, from an absent one.
+    boolean unset = raw.getConfigValue(AddressPolicy.SETTING).getRawValue() == null;
+    boolean onlyLocalClients =
+        admittance == Admittance.THIS_MACHINE
+            && config.cluster().members().isEmpty()
+            && config.access().trustedProxies().isEmpty();
+    if (unset && onlyLocalClients) {
+      return AddressPolicy.THIS_MACHINE; // These clients can reach the same addresses themselves.
+    }
     try {
       return AddressPolicy.of(config.checks().allow().orElse(List.of()));
     } catch (IllegalArgumentException wrong) {

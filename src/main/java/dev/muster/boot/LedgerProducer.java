@@ -10,6 +10,7 @@ import dev.muster.config.secret.Rewrapping;
 import dev.muster.config.secret.Secrets;
 import dev.muster.coordination.sync.Successions;
 import dev.muster.core.Limits;
+import dev.muster.discovery.CriticalReaper;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.Leases;
 import dev.muster.discovery.Verdicts;
@@ -70,6 +71,7 @@ class LedgerProducer {
                   leases, // before what tells it of sessions
                   expiry,
                   new Successions(ledger),
+                  new CriticalReaper(ledger, System::currentTimeMillis),
                   new NodeReaper(
                       ledger,
                       path -> path.isAtOrUnder(InstanceKey.SERVICES),

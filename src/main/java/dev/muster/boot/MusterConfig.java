@@ -112,7 +112,8 @@ public interface MusterConfig {
   interface Checks {
     /**
      * The ranges of addresses that they may reach, as {@code 10.0.0.0/8}, comma-separated; the same
-     * on every node. Without it there are none.
+     * on every node. If unset, only a single node that serves just its own machine runs checks, and
+     * only of that machine.
      */
     Optional<List<String>> allow();
   }

@@ -19,6 +19,7 @@ import dev.muster.session.Sessions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
@@ -95,8 +96,30 @@ public final class Discovery {
             registration.presence() instanceof Presence.Bound bound
                 ? sessions
                     .authenticate(bound.session(), bound.secret())
-                    .thenCompose(session -> register(key, registration, session))
-                : register(key, registration, null));
+                    .thenCompose(session -> register(key, registration, session, ledger.local()))
+                : register(key, registration, null, ledger.local()));
+  }
+
+  /**
+   * Atomically creates or changes a leased or persistent registration with {@link AgentOptions}.
+   *
+   * @param update receives the current registration, or null if there is none with such options;
+   *     may run several times
+   */
+  public CompletableFuture<Registered> upsert(
+      InstanceKey key, Function<@Nullable Registration, Registration> update) {
+    return RetryLoop.run(
+        DiscoveryLimits.ATTEMPTS_MAX,
+        () -> DiscoveryException.contention(key),
+        () -> {
+          State state = ledger.local();
+          Node node = state.tree().find(key.path());
+          Registration wanted =
+              update.apply(
+                  node == null ? null : Registration.ofAgent(node, sessionOf(node, state)));
+          policy.checkRegistration(wanted.instance().address(), wanted.checks());
+          return register(key, wanted, null, state);
+        });
   }
 
   /**
@@ -137,8 +160,7 @@ public final class Discovery {
 
   /** One attempt; no answer if a guard did not hold. */
   private CompletableFuture<@Nullable Registered> register(
-      InstanceKey key, Registration registration, @Nullable Session bound) {
-    State state = ledger.local();
+      InstanceKey key, Registration registration, @Nullable Session bound, State state) {
     if (!NamespaceNodes.exists(state, key.namespace())) {
       return RetryLoop.retryIfFound(
           ledger,
@@ -223,12 +245,14 @@ public final class Discovery {
       long nowMillis) {
 
     List<Guard> guards() {
-      return List.of(
-          new Guard.Exists(NamespaceNodes.path(key.namespace())),
+      List<Guard> guards = new ArrayList<>();
+      guards.add(new Guard.Exists(NamespaceNodes.path(key.namespace())));
+      guards.add(
           before == null
               ? new Guard.Absent(key.path())
-              : new Guard.Created(key.path(), before.stat().createdRevision()),
-          Hosts.asSeen(state, registration.instance().address()));
+              : new Guard.Created(key.path(), before.stat().createdRevision()));
+      guards.addAll(registration.guards(key, before, state));
+      return guards;
     }
 
     List<Change> changes(Lifetime lifetime) {
@@ -237,15 +261,11 @@ public final class Discovery {
       if (before != null) {
         changes.add(new Change.Delete(key.path()));
       }
-      InstanceStatus status =
-          registration
-              .initialIn(InstanceStatus.none(), nowMillis)
-              .withMaintenance(Hosts.maintenance(state, registration.instance().address()));
       changes.add(
           new Change.Create(
               key.path(),
               StoredInstance.encode(registration),
-              status.in(lifetime.attributes()),
+              registration.attributes(before, lifetime.attributes(), state, nowMillis),
               lifetime.life(),
               false));
       return changes;
@@ -276,25 +296,20 @@ public final class Discovery {
       guards.add(new Guard.SessionAlive(session.id()));
     }
     List<Change> changes = List.of();
-    if (node.data().equals(data)) {
+    var attributes =
+        registration.attributes(node, node.attributes(), state, clockMillis.getAsLong());
+    boolean sameAttributes = attributes.equals(node.attributes());
+    if (node.data().equals(data) && (registration.agent() == null || sameAttributes)) {
       // Even then the log is asked: what this node has read may be old.
       guards.add(new Guard.Modified(key.path(), node.stat().modifiedRevision()));
     } else {
-      String address = registration.instance().address();
-      InstanceStatus before = InstanceStatus.of(node);
-      long now = clockMillis.getAsLong();
-      InstanceStatus after =
-          registration
-              .initialIn(before, now)
-              // It is likely to be another process, which has said nothing of itself yet.
-              .with(InstanceStatus.HEARTBEAT, Health.PASSING, "registration changed", now)
-              .withMaintenance(Hosts.maintenance(state, address));
-      guards.add(Hosts.asSeen(state, address));
+      guards.addAll(registration.guards(key, node, state));
       guards.add(new Guard.AttributesVersion(key.path(), node.stat().attributesVersion()));
       changes =
-          after.equals(before)
-              ? List.of(new Change.SetData(key.path(), data))
-              : List.of(new Change.Put(key.path(), data, after.in(node.attributes())));
+          List.of(
+              sameAttributes
+                  ? new Change.SetData(key.path(), data)
+                  : new Change.Put(key.path(), data, attributes));
     }
     boolean unchanged = changes.isEmpty();
     return ledger

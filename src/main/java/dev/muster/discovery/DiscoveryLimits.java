@@ -85,6 +85,11 @@ public final class DiscoveryLimits {
 
   private DiscoveryLimits() {}
 
+  /** Returns whether the text is a valid service name or instance id. */
+  public static boolean isName(String text) {
+    return NAME.matcher(text).matches();
+  }
+
   /**
    * What begins at the same moment may pass the limit by a few.
    *

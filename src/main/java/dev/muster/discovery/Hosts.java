@@ -133,12 +133,13 @@ public final class Hosts {
                             at.key,
                             at.created,
                             List.of(standing),
-                            status -> status.withMaintenance(why)))
+                            status -> status.withMaintenance(why == null ? at.otherReason : why)))
                 .toArray(CompletableFuture[]::new))
         .thenComposeAsync(done -> tell(found, to, why, standing), workers);
   }
 
-  private record At(InstanceKey key, long created) {}
+  /** An affected instance. If it has a second host, that may be in maintenance too. */
+  private record At(InstanceKey key, long created, @Nullable String otherReason) {}
 
   private static List<At> at(String host, boolean onlyOut, State state) {
     List<At> found = new ArrayList<>();
@@ -154,11 +155,15 @@ public final class Hosts {
             continue;
           }
           String address = StoredInstance.address(instance.getValue().data());
-          if (Addresses.canonical(address).equals(host)) {
+          String agent = AgentOptions.hostOf(instance.getValue());
+          boolean advertised = Addresses.canonical(address).equals(host);
+          if (advertised || host.equals(agent)) {
+            String other = advertised ? agent : address;
             found.add(
                 new At(
                     new InstanceKey(namespace.getKey(), service.getKey(), instance.getKey()),
-                    instance.getValue().stat().createdRevision()));
+                    instance.getValue().stat().createdRevision(),
+                    other == null ? null : maintenance(state, other)));
           }
         }
       }
@@ -169,7 +174,7 @@ public final class Hosts {
   // ---- what registrations look at
 
   /** Why the host of an address gets no traffic; nothing if it does. */
-  static @Nullable String maintenance(State state, String address) {
+  public static @Nullable String maintenance(State state, String address) {
     Node node = state.tree().find(path(address));
     return node == null ? null : node.data().utf8();
   }

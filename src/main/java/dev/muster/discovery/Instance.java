@@ -65,6 +65,11 @@ public record Instance(
     metadata = Texts.checkMetadata(metadata);
   }
 
+  /** Returns whether the text is a valid name for a zone or a region. */
+  public static boolean isPlace(String text) {
+    return PLACE.matcher(text).matches();
+  }
+
   /** With the default weight and nothing else said. */
   public static Instance of(String address, int port) {
     return new Instance(

@@ -1,16 +1,28 @@
 package dev.muster.discovery;
 
+import dev.muster.core.Guard;
+import dev.muster.core.Node;
+import dev.muster.core.Session;
+import dev.muster.core.State;
 import dev.muster.discovery.check.CheckSpec;
+import dev.muster.discovery.check.StoredChecks;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
 
 /**
  * What is asked for when an instance registers.
  *
  * @param checks that the cluster shall make of it
  * @param presence what it lasts as long as
+ * @param agent null for an instance that registers itself
  */
-public record Registration(Instance instance, List<CheckSpec> checks, Presence presence) {
+public record Registration(
+    Instance instance, List<CheckSpec> checks, Presence presence, @Nullable AgentOptions agent) {
   /**
    * @throws InvalidInstanceException if a check goes to a port that the instance does not have, or
    *     two are of one id, or nobody could ask for one of the tags
@@ -27,6 +39,10 @@ public record Registration(Instance instance, List<CheckSpec> checks, Presence p
             checks, instance.ports().stream().map(Port::name).collect(Collectors.toSet()));
   }
 
+  public Registration(Instance instance, List<CheckSpec> checks, Presence presence) {
+    this(instance, checks, presence, null);
+  }
+
   /** Without active checks. */
   public Registration(Instance instance, Presence presence) {
     this(instance, List.of(), presence);
@@ -38,11 +54,85 @@ public record Registration(Instance instance, List<CheckSpec> checks, Presence p
   }
 
   public Registration with(Presence other) {
-    return new Registration(instance, checks, other);
+    return new Registration(instance, checks, other, agent);
   }
 
   public Registration with(List<CheckSpec> others) {
-    return new Registration(instance, others, presence);
+    return new Registration(instance, others, presence, agent);
+  }
+
+  /**
+   * Returns the attributes of the instance's node after this registration.
+   *
+   * @param before the node that is changed or replaced, if any
+   * @param base its attributes if it is changed, otherwise those of the new {@link Lifetime}
+   */
+  PSortedMap<String, String> attributes(
+      @Nullable Node before, PSortedMap<String, String> base, State state, long nowMillis) {
+    InstanceStatus status =
+        initialIn(
+            InstanceStatus.of(agent == null || before == null ? base : before.attributes()),
+            nowMillis);
+    if (agent == null) {
+      // This is probably a new process, which has not reported its health yet.
+      status =
+          status.with(InstanceStatus.HEARTBEAT, Health.PASSING, "registration changed", nowMillis);
+    } else {
+      if (before == null || !Lifetime.isOwn(before) || !(presence instanceof Presence.Lease)) {
+        status =
+            status.with(
+                InstanceStatus.HEARTBEAT, agent.reported(), InstanceStatus.NOT_CHECKED, nowMillis);
+      } else if (LeaseVerdicts.isLapsed(status) && status.kept() == null) {
+        // Registering renews the lease, but only a heartbeat restores the health.
+        status = status.with(InstanceStatus.HEARTBEAT, Health.CRITICAL, "lease expired", nowMillis);
+      }
+      status =
+          status
+              .with(InstanceStatus.LEASE, Health.PASSING, LeaseVerdicts.HEARD_AGAIN, nowMillis)
+              .withKept(null);
+    }
+    String maintenance =
+        hosts()
+            .map(host -> Hosts.maintenance(state, host))
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(null);
+    return AgentOptions.store(agent, status.withMaintenance(maintenance).in(base));
+  }
+
+  /** Returns the guards under which the result of {@link #attributes} is still valid. */
+  List<Guard> guards(InstanceKey key, @Nullable Node before, State state) {
+    List<Guard> guards = new ArrayList<>(hosts().map(host -> Hosts.asSeen(state, host)).toList());
+    if (agent != null && before != null) {
+      guards.add(new Guard.Modified(key.path(), before.stat().modifiedRevision()));
+    }
+    return guards;
+  }
+
+  private Stream<String> hosts() {
+    return agent == null
+        ? Stream.of(instance.address())
+        : Stream.of(instance.address(), agent.host());
+  }
+
+  /** Reads a stored registration. Returns null unless it has {@link AgentOptions}. */
+  static @Nullable Registration ofAgent(Node node, @Nullable Session lease) {
+    String host = AgentOptions.hostOf(node);
+    if (host == null) {
+      return null;
+    }
+    return new Registration(
+        StoredInstance.decode(node.data()),
+        StoredChecks.read(node.data()),
+        lease == null
+            ? new Presence.Persistent()
+            : new Presence.Lease(
+                lease.ttlMillis(),
+                StoredInstance.graceMillis(node.data()).orElse(lease.ttlMillis())),
+        new AgentOptions(
+            host,
+            InstanceStatus.of(node).health(InstanceStatus.HEARTBEAT),
+            AgentOptions.removeAfterMillisOf(node)));
   }
 
   /** The components that checks speak for, and what is to be assumed until they do. */

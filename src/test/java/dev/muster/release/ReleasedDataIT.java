@@ -28,7 +28,8 @@ class ReleasedDataIT {
     try (FileSystem zip = FileSystems.newFileSystem(ReleasedData.FIXTURES.resolve(fixture));
         MusterProcess node = ReleasedData.node(directory.resolve("data"))) {
       ReleasedData.copy(zip.getPath("data"), node.data());
-      node.start().awaitReady();
+      // The stored check points at a port that is no longer ours.
+      node.set("muster.checks.allow", "").start().awaitReady();
       assertEquals(replaysWholeLog, node.output().contains("snapshot at 0"), node::output);
 
       JsonNode expected =

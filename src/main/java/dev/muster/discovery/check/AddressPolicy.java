@@ -3,10 +3,13 @@ package dev.muster.discovery.check;
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.selector.AddressRange;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +25,13 @@ public final class AddressPolicy {
   private static final String VARIABLE = "MUSTER_CHECKS_ALLOW";
 
   /** Nothing is allowed: no active check runs. */
-  public static final AddressPolicy NONE = new AddressPolicy(List.of());
+  public static final AddressPolicy NONE = new AddressPolicy(List.of(), false);
+
+  /**
+   * Allows loopback and the machine's own addresses, for a server that only local clients can
+   * reach.
+   */
+  public static final AddressPolicy THIS_MACHINE = new AddressPolicy(List.of(), true);
 
   /** Never allowed, whatever the operator's list says, and neither is IPv6 that leads there. */
   private static final List<AddressRange> NEVER =
@@ -70,8 +79,10 @@ public final class AddressPolicy {
           Embedding.of("::/96", 12)); // IPv4-compatible, RFC 4291
 
   private final List<AddressRange> allowed;
+  private final boolean local;
 
-  private AddressPolicy(List<AddressRange> allowed) {
+  private AddressPolicy(List<AddressRange> allowed, boolean local) {
+    this.local = local;
     this.allowed = List.copyOf(allowed);
   }
 
@@ -93,16 +104,25 @@ public final class AddressPolicy {
         throw new IllegalArgumentException(SETTING + ": " + wrong.getMessage(), wrong);
       }
     }
-    return new AddressPolicy(allowed);
+    return new AddressPolicy(allowed, false);
   }
 
   /** Whether nothing is allowed, so that there are no active checks. */
   public boolean isNone() {
-    return allowed.isEmpty();
+    return allowed.isEmpty() && !local;
   }
 
   public boolean allows(InetAddress address) {
-    return allowed.stream().anyMatch(range -> range.contains(address)) && !isNever(address);
+    return (local ? isOwn(address) : isIn(allowed, address)) && !isNever(address);
+  }
+
+  /** Not cached, because a laptop's addresses change with its network. */
+  private static boolean isOwn(InetAddress address) {
+    try {
+      return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+    } catch (SocketException unreadable) {
+      return false;
+    }
   }
 
   private static boolean isNever(InetAddress address) {
@@ -153,6 +173,10 @@ public final class AddressPolicy {
               + VARIABLE
               + ")");
     }
+    checks.forEach(check -> checkTarget(check.terms().port().hostOr(address)));
+  }
+
+  private void checkTarget(String address) {
     if (AddressRange.isLiteral(address)) {
       try {
         InetAddress literal = AddressRange.literal(address);
@@ -169,11 +193,18 @@ public final class AddressPolicy {
   /**
    * The address to probe: the first of those that a name stands for, if every one is allowed. A
    * name that stands for an allowed and for another address is refused as a whole: which one a
-   * client gets is chance.
+   * client gets is chance. {@link #THIS_MACHINE} picks the first allowed address instead.
    *
    * @throws AddressRefusedException if one is not
    */
   public InetAddress judge(List<InetAddress> resolved) throws AddressRefusedException {
+    if (local) {
+      // A machine's own name often resolves to its link-local addresses too.
+      Optional<InetAddress> own = resolved.stream().filter(this::allows).findFirst();
+      if (own.isPresent()) {
+        return own.get();
+      }
+    }
     if (resolved.isEmpty() || resolved.size() > CheckLimits.RESOLVED_ADDRESSES_MAX) {
       throw new AddressRefusedException(
           "the name has "

@@ -36,6 +36,9 @@ public final class CheckJson {
     json.writeStringField("type", check.type());
     if (terms.port() instanceof TargetPort.Numbered number) {
       json.writeNumberField("port", number.port());
+    } else if (terms.port() instanceof TargetPort.Remote remote) {
+      json.writeStringField("address", remote.host());
+      json.writeNumberField("port", remote.port());
     } else if (terms.port() instanceof TargetPort.Named named) {
       json.writeStringField("port", named.name());
     }
@@ -148,7 +151,7 @@ public final class CheckJson {
     }
     return new CheckTerms(
         id,
-        port(fields.take("port")),
+        target(fields),
         intervalMillis,
         fields.number(
             "timeoutMillis", Math.min(intervalMillis, CheckLimits.TIMEOUT_MILLIS_DEFAULT)),
@@ -156,6 +159,18 @@ public final class CheckJson {
         fields.small("unhealthyThreshold", CheckLimits.UNHEALTHY_THRESHOLD_DEFAULT),
         health,
         fields.flag("secondOpinion", false));
+  }
+
+  private static TargetPort target(JsonFields fields) {
+    TargetPort port = port(fields.take("port"));
+    String address = fields.text("address");
+    if (address == null) {
+      return port;
+    }
+    if (port instanceof TargetPort.Numbered number) {
+      return new TargetPort.Remote(address, number.port());
+    }
+    throw new InvalidInstanceException("address", "requires a port number");
   }
 
   private static TargetPort port(@Nullable JsonNode json) {

@@ -37,6 +37,7 @@ record CheckedInstance(InstanceKey key, long createdRevision, Bytes stored, List
     for (Port port : instance.ports()) {
       named.put(port.name(), port.number());
     }
-    return new Prober.Target(instance.address(), check.terms().port().of(instance.port(), named));
+    TargetPort port = check.terms().port();
+    return new Prober.Target(port.hostOr(instance.address()), port.of(instance.port(), named));
   }
 }

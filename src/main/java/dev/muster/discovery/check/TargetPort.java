@@ -1,5 +1,6 @@
 package dev.muster.discovery.check;
 
+import dev.muster.discovery.Instance;
 import dev.muster.discovery.InvalidInstanceException;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -14,6 +15,19 @@ public sealed interface TargetPort {
     public Numbered {
       Fields.between("port", port, 1, 65_535, "");
     }
+  }
+
+  /** A port at another address than the instance's, such as a management interface. */
+  record Remote(String host, int port) implements TargetPort {
+    public Remote {
+      Fields.between("port", port, 1, 65_535, "");
+      Instance.of(host, port); // Validates the address.
+    }
+  }
+
+  /** Returns the address to probe. */
+  default String hostOr(String instanceAddress) {
+    return this instanceof Remote remote ? remote.host() : instanceAddress;
   }
 
   /** One of the instance's ports, by its name. */
@@ -39,6 +53,9 @@ public sealed interface TargetPort {
   default int of(int first, Map<String, Integer> named) {
     if (this instanceof Numbered number) {
       return number.port();
+    }
+    if (this instanceof Remote remote) {
+      return remote.port();
     }
     if (this instanceof Named wanted) {
       Integer port = named.get(wanted.name());

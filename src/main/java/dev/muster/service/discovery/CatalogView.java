@@ -7,7 +7,7 @@ import dev.muster.service.Workers;
 import org.jspecify.annotations.Nullable;
 
 /** An immutable part of the catalog. It decodes lazily, so adapters can cache their encodings. */
-public abstract sealed class CatalogView permits ServiceView, ServiceSet {
+public abstract sealed class CatalogView permits ServiceView, ServiceSet, NamespaceView {
   private static final Object EMPTY = new Object();
 
   final State state;

@@ -12,6 +12,9 @@ import dev.muster.discovery.InstanceStatus;
 import dev.muster.discovery.Selection.Picked;
 import dev.muster.discovery.ServiceSettings;
 import dev.muster.discovery.StoredInstance;
+import dev.muster.discovery.check.StoredChecks;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A registered instance and its health. It never exposes health-check definitions. */
@@ -116,6 +119,13 @@ public final class InstanceView {
 
   public boolean acceptsTraffic() {
     return InstanceStatus.isServed(node, Health.WARNING);
+  }
+
+  /** Returns the type of each active check, such as {@code http}, by its id. */
+  public SortedMap<String, String> checkTypes() {
+    SortedMap<String, String> types = new TreeMap<>();
+    StoredChecks.read(node.data()).forEach(check -> types.put(check.id(), check.type()));
+    return types;
   }
 
   /** Decodes the full status, including its history. */

@@ -29,6 +29,21 @@ public final class ServiceView extends CatalogView {
     return name;
   }
 
+  /** Like {@link #version}, but it does not decrease when the service is deleted. */
+  public long monotonicVersion() {
+    Node services = state.tree().find(InstanceKey.namespacePath(namespace));
+    return node != null || services == null ? version() : services.stat().childrenRevision();
+  }
+
+  /** Returns the instances whose ids start with a prefix, without applying weight rules. */
+  public Stream<InstanceView> withIdPrefix(String prefix) {
+    return node == null
+        ? Stream.empty()
+        : InstanceKey.instances(node, prefix).entrySet().stream()
+            .takeWhile(child -> child.getKey().startsWith(prefix))
+            .map(child -> InstanceView.asRegistered(state, child.getKey(), child.getValue()));
+  }
+
   public int size() {
     return node == null ? 0 : InstanceKey.count(node);
   }

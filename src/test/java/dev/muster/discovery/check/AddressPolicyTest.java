@@ -155,4 +155,16 @@ class AddressPolicyTest {
     }
     assertThrows(AddressRefusedException.class, () -> policy.judge(many));
   }
+
+  @Test
+  void appliesToTheAddressOfEachCheck() {
+    List<CheckSpec> checks =
+        List.of(
+            new CheckSpec.Tcp(
+                CheckTerms.of("up").withPort(new TargetPort.Remote("127.0.0.2", 80))));
+    AddressPolicy.of(List.of("127.0.0.2")).checkRegistration("127.0.0.1", checks);
+    assertThrows(
+        InvalidInstanceException.class,
+        () -> AddressPolicy.of(List.of("127.0.0.1")).checkRegistration("127.0.0.1", checks));
+  }
 }

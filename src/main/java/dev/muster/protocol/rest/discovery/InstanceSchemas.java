@@ -115,6 +115,7 @@ final class InstanceSchemas {
 
   record CheckOptions(
       @Schema(minLength = 1, maxLength = CheckLimits.ID_LENGTH_MAX) String id,
+      @Nullable String address,
       @Schema(
               description = "A port number, or the name of one of the instance's ports",
               oneOf = {PortNumber.class, String.class})

@@ -1,0 +1,60 @@
+package dev.muster.discovery;
+
+import dev.muster.core.Node;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+
+/**
+ * Makes a registration behave as if an agent on the instance's host had made it. Such an instance
+ * keeps its health and its drain when it registers again.
+ *
+ * @param host the agent's address; maintenance of that host applies whatever address the instance
+ *     advertises
+ * @param reported the self-reported health: initial for a leased instance, fixed for any other
+ * @param removeAfterMillis by status component, how long it may stay critical before {@link
+ *     CriticalReaper} removes the instance
+ */
+public record AgentOptions(String host, Health reported, Map<String, Long> removeAfterMillis) {
+  private static final String PREFIX = "agent.";
+  private static final String HOST = PREFIX + "host";
+  private static final String REMOVE_AFTER = PREFIX + "remove-after.";
+
+  public AgentOptions {
+    host = Addresses.canonical(Addresses.check(host));
+    removeAfterMillis = Map.copyOf(removeAfterMillis);
+  }
+
+  static @Nullable String hostOf(Node instance) {
+    return instance.attributes().get(HOST);
+  }
+
+  static Map<String, Long> removeAfterMillisOf(Node instance) {
+    Map<String, Long> delays = new TreeMap<>();
+    instance
+        .attributes()
+        .forEach(
+            (name, value) -> {
+              if (name.startsWith(REMOVE_AFTER)) {
+                delays.put(name.substring(REMOVE_AFTER.length()), Long.valueOf(value));
+              }
+            });
+    return delays;
+  }
+
+  /** Replaces or removes the options in a node's attributes. */
+  static PSortedMap<String, String> store(
+      @Nullable AgentOptions options, PSortedMap<String, String> attributes) {
+    var result =
+        attributes.minusAll(
+            attributes.keySet().stream().filter(name -> name.startsWith(PREFIX)).toList());
+    if (options == null) {
+      return result;
+    }
+    for (var delay : options.removeAfterMillis.entrySet()) {
+      result = result.plus(REMOVE_AFTER + delay.getKey(), delay.getValue().toString());
+    }
+    return result.plus(HOST, options.host);
+  }
+}

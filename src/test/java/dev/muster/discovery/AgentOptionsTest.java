@@ -1,0 +1,157 @@
+package dev.muster.discovery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
+import dev.muster.core.Node;
+import dev.muster.discovery.check.AddressPolicy;
+import dev.muster.duty.MemoryHeartbeats;
+import dev.muster.duty.Tenure;
+import dev.muster.session.Sessions;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class AgentOptionsTest extends LeaseWorld {
+  private static final InstanceKey KEY = new InstanceKey("default", SERVICE, "i1");
+  private static final long REMOVE_AFTER_MILLIS = 90_000;
+  private static final Registration LEASED =
+      new Registration(
+          Instance.of("127.0.0.2", 80),
+          List.of(),
+          new Presence.Lease(TTL, 600_000L),
+          new AgentOptions(
+              "127.0.0.3", Health.CRITICAL, Map.of(InstanceStatus.HEARTBEAT, REMOVE_AFTER_MILLIS)));
+
+  private final MemoryHeartbeats heartbeats = new MemoryHeartbeats();
+  private final Discovery discovery =
+      new Discovery(
+          ledger,
+          new Sessions(ledger, heartbeats),
+          heartbeats,
+          AddressPolicy.THIS_MACHINE,
+          () -> clock);
+
+  @Test
+  void storesTheRegistrationAndIgnoresARepetition() {
+    put(LEASED);
+    Node first = node(1);
+    clock += 1_000;
+    discovery
+        .upsert(
+            KEY,
+            stored -> {
+              assertEquals(LEASED, stored);
+              return stored;
+            })
+        .join();
+    assertSame(first, node(1));
+  }
+
+  @Test
+  void keepsHealthAndDrainWhenTheLeaseIsReplaced() {
+    put(LEASED);
+    assertEquals(Health.CRITICAL, health(1));
+    report(Health.WARNING);
+    new Draining(ledger, verdicts, () -> clock).begin(KEY).join();
+    put(LEASED.with(new Presence.Lease(2 * TTL)));
+    assertEquals(Health.WARNING, health(1));
+    assertEquals(clock, InstanceStatus.of(node(1)).drainingSinceMillis());
+  }
+
+  @Test
+  void staysCriticalAfterExpiryUntilAHeartbeat() {
+    put(LEASED);
+    report(Health.PASSING);
+    lead();
+    run(3 * TTL);
+    put(LEASED);
+    assertEquals(Health.CRITICAL, health(1));
+    report(Health.PASSING);
+    assertEquals(Health.PASSING, health(1));
+  }
+
+  @Test
+  void doesNotLoseAConcurrentUpdate() {
+    put(LEASED);
+    discovery
+        .upsert(
+            KEY,
+            stored -> {
+              if (stored.instance().weight() == 1) {
+                put(heavier(stored));
+              }
+              return heavier(stored);
+            })
+        .join();
+    assertEquals(3, StoredInstance.decode(node(1).data()).weight());
+  }
+
+  @Test
+  void isInMaintenanceWhileEitherHostIs() {
+    Hosts hosts = new Hosts(ledger, verdicts, Runnable::run);
+    hosts.begin("127.0.0.3", "agent").join();
+    put(LEASED);
+    assertEquals("agent", InstanceStatus.of(node(1)).maintenance());
+    hosts.begin("127.0.0.2", "advertised").join();
+    hosts.end("127.0.0.2").join();
+    assertEquals("agent", InstanceStatus.of(node(1)).maintenance());
+    hosts.end("127.0.0.3").join();
+    assertNull(InstanceStatus.of(node(1)).maintenance());
+  }
+
+  @Test
+  void isRemovedOnlyAfterStayingCriticalForTheWholeDelay() {
+    put(LEASED);
+    CriticalReaper reaper = reaper();
+    clock += REMOVE_AFTER_MILLIS;
+    report(Health.PASSING);
+    report(Health.CRITICAL);
+    clock += REMOVE_AFTER_MILLIS - 1;
+    reaper.tick(CriticalReaper.SETTLE_MILLIS);
+    assertNotNull(node(1));
+    clock++;
+    reaper.tick(CriticalReaper.SETTLE_MILLIS + CriticalReaper.SCAN_INTERVAL_MILLIS);
+    assertNull(node(1));
+  }
+
+  @Test
+  void isNotRemovedByANewOrDeposedLeader() {
+    put(LEASED);
+    clock += REMOVE_AFTER_MILLIS;
+    CriticalReaper deposed = reaper();
+    CriticalReaper current = reaper();
+    deposed.tick(CriticalReaper.SETTLE_MILLIS);
+    current.tick(CriticalReaper.SETTLE_MILLIS - 1);
+    assertNotNull(node(1));
+    current.tick(CriticalReaper.SETTLE_MILLIS);
+    assertNull(node(1));
+  }
+
+  private CriticalReaper reaper() {
+    lead();
+    var reaper = new CriticalReaper(ledger, () -> clock);
+    reaper.begin(new Tenure(ledger.local().tree().find(Tenure.PATH).stat().modifiedRevision()));
+    return reaper;
+  }
+
+  private static Registration heavier(Registration stored) {
+    return new Registration(
+        stored.instance().withWeight(stored.instance().weight() + 1),
+        List.of(),
+        stored.presence(),
+        stored.agent());
+  }
+
+  private void put(Registration registration) {
+    discovery.upsert(KEY, stored -> registration).join();
+  }
+
+  private void report(Health health) {
+    new LeaseReports(ledger, verdicts, () -> clock)
+        .tell(KEY, new LeaseReports.Told(health, ""))
+        .join();
+  }
+}
