@@ -76,7 +76,8 @@ class ArchitectureTest {
       memory namespace selector session subscriber tree watch
       protocol access audit backup codec config coordination core discovery format ledger memory \
       namespace selector service session subscriber tree watch
-      cli backup core
+      migration backup core service
+      cli backup core migration
       boot access audit backup cli codec config coordination core discovery duty ledger memory \
       observe probe protocol raft service session subscriber tree
       """

@@ -50,7 +50,7 @@ public final class ClusterRestore {
           "The backup only has the namespace '" + part.namespace() + "', not a whole cluster.");
     }
     long second = now.getEpochSecond();
-    long revision = TimeUnit.SECONDS.toMicros(second);
+    long revision = firstRevision(now);
     if (now.plus(CLOCK_SKEW_MAX).isBefore(backup.createdAt())
         || now.isAfter(LATEST)
         || revision <= backup.state().revision()) {
@@ -63,5 +63,10 @@ public final class ClusterRestore {
     DataDirectory.create(dataDirectory);
     RestoredLog.create(DataDirectory.raft(dataDirectory), restored);
     return revision;
+  }
+
+  /** Returns the first revision of a cluster that is restored at this time. */
+  public static long firstRevision(Instant time) {
+    return TimeUnit.SECONDS.toMicros(time.getEpochSecond());
   }
 }

@@ -60,6 +60,7 @@ public final class Cli {
             .addSubcommand(new ClusterCommand(connection, terminal))
             .addSubcommand(new BackupCommands(connection, terminal))
             .addSubcommand(new RestoreCommands(connection, terminal))
+            .addSubcommand(new ZooKeeperCommands(terminal))
             .addSubcommand(new DoctorCommand(connection, terminal))
             .setExpandAtFiles(false)
             .setUsageHelpWidth(100)

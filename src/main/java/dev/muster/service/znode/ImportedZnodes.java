@@ -1,0 +1,48 @@
+package dev.muster.service.znode;
+
+import dev.muster.core.Acl;
+import dev.muster.core.Bytes;
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.core.Life;
+import dev.muster.core.Limits;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import java.util.List;
+import org.pcollections.TreePMap;
+
+/** Applies the rules for a client's znodes to those that are imported into an empty cluster. */
+public final class ImportedZnodes {
+  private ImportedZnodes() {}
+
+  /**
+   * Returns the znode as the tree stores it.
+   *
+   * @throws IllegalArgumentException if the path is reserved or the ACL is not supported
+   * @throws InvalidPathException if the path has a character that the tree does not allow
+   * @throws LimitExceededException if the path, data or ACL is too large
+   */
+  public static Change.Create validate(
+      String clientPath, Bytes data, List<Acl.Rule> rules, Life life) {
+    // Parsed twice, because escaping can take a path over the length limit.
+    Path path = Path.of(ZnodePaths.toTree(State.EMPTY, Path.of(clientPath)).toString());
+    if (Visibility.isHidden(path)) {
+      throw new IllegalArgumentException("The path is reserved for Muster.");
+    }
+    Acl acl = acl(rules);
+    var open = new Change.Create(path, data, TreePMap.empty(), life, false);
+    Change.Create create = acl.equals(Acl.OPEN) ? open : open.with(Acl.ATTRIBUTE, acl.toString());
+    Limits.check(new Command.Transact(List.of(), List.of(create)));
+    return create;
+  }
+
+  private static Acl acl(List<Acl.Rule> rules) {
+    try {
+      return Acls.validate(rules, List.of());
+    } catch (ZnodeException e) {
+      List<String> schemes = rules.stream().map(rule -> rule.who().scheme()).distinct().toList();
+      throw new IllegalArgumentException(
+          "The ACL is invalid or has an unsupported scheme: " + schemes + ".", e);
+    }
+  }
+}
