@@ -13,8 +13,19 @@
   <artifactId>muster-compatibility-consul</artifactId>
   <name>Muster compatibility: Consul</name>
 
+  <properties>
+    <spring-cloud-consul.version>4.3.0</spring-cloud-consul.version>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>org.springframework.cloud</groupId>
+        <artifactId>spring-cloud-consul-dependencies</artifactId>
+        <version>${spring-cloud-consul.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
