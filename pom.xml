@@ -35,6 +35,7 @@
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <re2j.version>1.8</re2j.version>
     <zookeeper.version>3.9.6</zookeeper.version>
+    <kerby.version>2.0.3</kerby.version>
     <curator.version>5.9.0</curator.version>
     <!-- ZooKeeper's server needs it and snappy; its own pom leaves them to whoever runs one. -->
     <dropwizard-metrics.version>4.1.12.1</dropwizard-metrics.version>
@@ -317,6 +318,12 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kerby</groupId>
+      <artifactId>kerb-simplekdc</artifactId>
+      <version>${kerby.version}</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.dropwizard.metrics</groupId>

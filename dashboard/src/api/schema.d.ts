@@ -1966,7 +1966,7 @@ export interface components {
             /** @description The caller's address */
             from?: string;
             /** @enum {string} */
-            kind?: "token" | "user" | "certificate" | "single-sign-on";
+            kind?: "token" | "user" | "certificate" | "single-sign-on" | "sasl";
             /** @description The reason given by the caller */
             message?: string;
             /** @description The node that received the request */
@@ -4929,7 +4929,7 @@ export interface operations {
                 /** @description The caller's address */
                 from?: string;
                 /** @description The kind of identity. A token and a user can have the same name */
-                kind?: "token" | "user" | "certificate" | "single-sign-on";
+                kind?: "token" | "user" | "certificate" | "single-sign-on" | "sasl";
                 /** @description The maximum number of results */
                 limit?: number;
                 /** @description The result of the action */
@@ -5047,7 +5047,7 @@ export interface operations {
                 /** @description The caller's address */
                 from?: string;
                 /** @description The kind of identity. A token and a user can have the same name */
-                kind?: "token" | "user" | "certificate" | "single-sign-on";
+                kind?: "token" | "user" | "certificate" | "single-sign-on" | "sasl";
                 /** @description Exports only this node's records */
                 node?: string;
                 /** @description The result of the action */

@@ -19,6 +19,7 @@ export function KindFilter({
       <FormSelectOption value="token" label="Tokens" />
       <FormSelectOption value="certificate" label="Certificates" />
       <FormSelectOption value="single-sign-on" label="Single sign-on" />
+      <FormSelectOption value="sasl" label="SASL" />
     </FormSelect>
   );
 }

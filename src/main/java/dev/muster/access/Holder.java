@@ -25,6 +25,8 @@ public record Holder(Kind kind, String name) {
     SSO("sso:jane"),
     /** The provider of single sign-on, of a group that its user is in. */
     GROUP("group:shop-devs"),
+    /** A ZooKeeper client's SASL id. */
+    SASL("sasl:kafka"),
     /** The door for ZooKeeper's clients, of whoever comes in by it. */
     ZOOKEEPER("zookeeper:anyone");
 

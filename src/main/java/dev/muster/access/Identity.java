@@ -26,7 +26,9 @@ public record Identity(Kind kind, String name, List<String> roles, List<Holder> 
     /** By the certificate of its connection. */
     CERTIFICATE,
     /** By a provider that vouches for it. */
-    SINGLE_SIGN_ON;
+    SINGLE_SIGN_ON,
+    /** By a SASL handshake on the ZooKeeper port. */
+    SASL;
 
     /** Whether somebody has signed in: others are programs, mostly. */
     public boolean isPerson() {

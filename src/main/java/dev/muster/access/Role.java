@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
@@ -34,6 +35,9 @@ public record Role(String name, String description, List<Grant> grants, List<Hol
 
   private static final String DESCRIPTION = "description";
   private static final String HOLDERS = "holders";
+
+  /** Stored separately, because nodes without SASL support fail on an unknown kind of holder. */
+  private static final String SASL_HOLDERS = "sasl-holders";
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
@@ -66,7 +70,10 @@ public record Role(String name, String description, List<Grant> grants, List<Hol
 
   /** Of a role's node. */
   static List<Holder> holders(Node node) {
-    return node.attributes().getOrDefault(HOLDERS, "").lines().map(Holder::parse).toList();
+    return Stream.of(HOLDERS, SASL_HOLDERS)
+        .flatMap(key -> node.attributes().getOrDefault(key, "").lines())
+        .map(Holder::parse)
+        .toList();
   }
 
   /** What a node keeps beside the grants. */
@@ -75,12 +82,12 @@ public record Role(String name, String description, List<Grant> grants, List<Hol
     if (!description.isEmpty()) {
       attributes = attributes.plus(DESCRIPTION, description);
     }
-    if (!holders.isEmpty()) {
-      attributes =
-          attributes.plus(
-              HOLDERS, holders.stream().map(Holder::toString).collect(Collectors.joining("\n")));
-    }
-    return attributes;
+    return attributes.plusAll(
+        holders.stream()
+            .collect(
+                Collectors.groupingBy(
+                    holder -> holder.kind() == Holder.Kind.SASL ? SASL_HOLDERS : HOLDERS,
+                    Collectors.mapping(Holder::toString, Collectors.joining("\n")))));
   }
 
   /** The grants as a node keeps them: a line each. */

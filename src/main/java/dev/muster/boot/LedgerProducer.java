@@ -29,6 +29,7 @@ import dev.muster.raft.RaftConfig;
 import dev.muster.raft.RaftLedger;
 import dev.muster.raft.log.LogOptions;
 import dev.muster.service.config.rollout.RegisteredInstances;
+import dev.muster.service.znode.ZnodeSessions;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Instance;
@@ -55,14 +56,15 @@ class LedgerProducer {
 
     ClusterNode(
         RaftLedger ledger,
-        Duration containerGrace,
+        MusterConfig.ZooKeeper zookeeper,
         MasterKeys masterKeys,
         Supplier<Journal> journal) {
       this.ledger = ledger;
       this.leases =
           new Leases(
               ledger, new Verdicts(ledger, System::currentTimeMillis), System::currentTimeMillis);
-      SessionExpiry expiry = new SessionExpiry(ledger, leases);
+      SessionExpiry expiry =
+          new SessionExpiry(ledger, leases, ZnodeSessions.expiryGranularity(zookeeper.tick()));
       this.heartbeats = new HeartbeatRelay(ledger, ledger.peers(), expiry);
       this.duties =
           new Duties(
@@ -75,7 +77,7 @@ class LedgerProducer {
                   new NodeReaper(
                       ledger,
                       path -> path.isAtOrUnder(InstanceKey.SERVICES),
-                      containerGrace.toMillis(),
+                      zookeeper.containerGrace().toMillis(),
                       System::currentTimeMillis),
                   new HistoryReaper(ledger, System::currentTimeMillis),
                   new RolloutProgress(
@@ -151,7 +153,7 @@ class LedgerProducer {
                   listener,
                   new ProcessHalt(),
                   capacityBytes),
-              containerGrace,
+              config.zookeeper(),
               masterKeys,
               journal::get);
       LeaseMeters.gauges(registry, node.leases);

@@ -1,5 +1,6 @@
 package dev.muster.boot;
 
+import dev.muster.protocol.zookeeper.sasl.SaslConfig;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import io.vertx.core.http.ClientAuth;
@@ -251,6 +252,9 @@ public interface MusterConfig {
      * superDigest}.
      */
     Optional<String> superUser();
+
+    /** Authentication with DIGEST-MD5 or Kerberos. */
+    SaslConfig sasl();
   }
 
   /** Service discovery by DNS. */

@@ -3,8 +3,10 @@ package dev.muster.boot;
 import dev.muster.access.Admittance;
 import dev.muster.access.Tokens;
 import dev.muster.ledger.Ledger;
+import dev.muster.observe.CommandMeters;
 import dev.muster.protocol.zookeeper.ZooKeeperServer;
 import dev.muster.protocol.zookeeper.ZooKeeperSettings;
+import dev.muster.protocol.zookeeper.sasl.SaslAuthenticator;
 import dev.muster.service.Policy;
 import dev.muster.service.access.AuthenticationService;
 import dev.muster.service.znode.ZnodeAuthenticator;
@@ -50,7 +52,8 @@ class ZooKeeperProducer {
       Vertx vertx,
       Ledger ledger,
       Sessions sessions,
-      ZnodeAuthenticator authenticator) {
+      ZnodeAuthenticator authenticator,
+      CommandMeters meters) {
     MusterConfig.ZooKeeper door = config.zookeeper();
     if (!door.enabled()) {
       return new ZooKeeper(null);
@@ -70,7 +73,9 @@ class ZooKeeperProducer {
               door.readOnlyMode(),
               door.words());
       var znodes = new ZnodeService(ledger, sessions, authenticator, settings.enforcesQuotas());
-      return new ZooKeeper(new ZooKeeperServer(vertx, znodes, settings));
+      return new ZooKeeper(
+          new ZooKeeperServer(
+              vertx, znodes, settings, SaslAuthenticator.load(door.sasl()), meters.fsync()));
     } catch (IllegalArgumentException wrong) {
       throw StartFailures.wrongConfiguration(wrong);
     }

@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.ToLongFunction;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
@@ -53,6 +54,7 @@ public final class SessionExpiry implements Duty {
 
   private final Ledger ledger;
   private final Reprieve reprieve;
+  private final ToLongFunction<Session> granularityMillis;
 
   /** What is known of the living, by id. Guarded by this: heartbeats come on other threads. */
   private final NavigableMap<Long, Watched> watched = new TreeMap<>();
@@ -87,6 +89,7 @@ public final class SessionExpiry implements Duty {
   private static final class Watched {
     final long id;
     final long ttlMillis;
+    final long granularityMillis;
 
     /** When it was heard of last, by the tenure's clock. */
     long heardAt;
@@ -103,9 +106,10 @@ public final class SessionExpiry implements Duty {
     /** Over, or watched by another one of these. */
     boolean discarded;
 
-    Watched(Session session, long heardAt) {
+    Watched(Session session, long granularityMillis, long heardAt) {
       this.id = session.id();
       this.ttlMillis = session.ttlMillis();
+      this.granularityMillis = granularityMillis;
       this.heardAt = heardAt;
     }
 
@@ -115,7 +119,8 @@ public final class SessionExpiry implements Duty {
     }
 
     long silentAfter() {
-      return heardAt + ttlMillis;
+      long deadline = heardAt + ttlMillis;
+      return deadline + Math.floorMod(-deadline, granularityMillis);
     }
 
     long endsAt() {
@@ -133,8 +138,15 @@ public final class SessionExpiry implements Duty {
   }
 
   public SessionExpiry(Ledger ledger, Reprieve reprieve) {
+    this(ledger, reprieve, session -> 1);
+  }
+
+  /** Creates a task that rounds each session's deadline up to a multiple of its granularity. */
+  public SessionExpiry(
+      Ledger ledger, Reprieve reprieve, ToLongFunction<Session> granularityMillis) {
     this.ledger = ledger;
     this.reprieve = reprieve;
+    this.granularityMillis = granularityMillis;
   }
 
   @Override
@@ -224,7 +236,7 @@ public final class SessionExpiry implements Duty {
   // ---- who lives
 
   private Watched watch(Session session, long heardAt) {
-    Watched fresh = new Watched(session, heardAt);
+    Watched fresh = new Watched(session, granularityMillis.applyAsLong(session), heardAt);
     watched.put(fresh.id, fresh);
     enqueue(fresh);
     return fresh;

@@ -86,6 +86,10 @@ public class CommandMeters implements LedgerListener {
     entryBytes.record(bytes);
   }
 
+  public Timer fsync() {
+    return fsync;
+  }
+
   @Override
   public void forced(long nanos) {
     fsync.record(nanos, TimeUnit.NANOSECONDS);

@@ -9,6 +9,8 @@ import dev.muster.core.Reply;
 import dev.muster.core.Session;
 import dev.muster.ledger.LocalLedger;
 import dev.muster.ledger.UnavailableException;
+import dev.muster.service.znode.ZnodeSessions;
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -21,7 +23,7 @@ class SessionExpiryTest {
 
   private final LocalLedger log = new LocalLedger(() -> 1_000, Runnable::run);
   private final LeadingLedger ledger = new LeadingLedger(log, "n1");
-  private final SessionExpiry expiry = new SessionExpiry(ledger);
+  private SessionExpiry expiry = new SessionExpiry(ledger);
   private Tenure tenure = new Tenure(0);
   private long now;
 
@@ -66,6 +68,21 @@ class SessionExpiryTest {
     assertEquals(Set.of(2L), log.local().sessions().keySet());
     assertEquals(null, log.local().tree().find(Path.of("/e0")));
     assertEquals(List.of(tenure.fence()), ledger.closes().get(0).guards());
+  }
+
+  @Test
+  void onlyZooKeeperSessionsLastUntilTheNextTick() {
+    expiry =
+        new SessionExpiry(
+            ledger, Reprieve.NONE, ZnodeSessions.expiryGranularity(Duration.ofSeconds(4)));
+    ledger.open(1, 9_000);
+    log.submitElsewhere(
+        new Command.OpenSession(2, 9_000, "ZooKeeper client at ::1", session(1).secret()));
+    begin();
+    run(12_000);
+    assertEquals(Set.of(2L), log.local().sessions().keySet());
+    run(2 * STEP);
+    assertEquals(Set.of(), log.local().sessions().keySet());
   }
 
   @Test

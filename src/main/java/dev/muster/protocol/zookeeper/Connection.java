@@ -5,6 +5,7 @@ import dev.muster.service.znode.WatchEvent;
 import dev.muster.service.znode.ZnodeCaller;
 import dev.muster.service.znode.ZnodeClient;
 import dev.muster.service.znode.ZnodeSession;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
@@ -13,8 +14,10 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -178,6 +181,7 @@ final class Connection implements ZnodeClient {
 
   private void open(ByteArrayInputStream frame) throws IOException {
     Handshake handshake = Handshake.read(frame);
+    server.stats().handshakes.increment();
     isWaiting = true;
     var unused =
         handshake
@@ -227,6 +231,14 @@ final class Connection implements ZnodeClient {
                         readOn();
                       }
                     }));
+  }
+
+  /** Pauses request processing while the task runs on a worker thread. */
+  <T> void runBlocking(Callable<T> task, Consumer<AsyncResult<T>> then) {
+    var result = context.executeBlocking(task, false);
+    waitFor(
+        result.otherwiseEmpty().toCompletionStage().toCompletableFuture(),
+        () -> then.accept(result));
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.muster.ledger.ClusterStatus;
 import dev.muster.service.znode.ZnodeCaller;
 import dev.muster.service.znode.ZnodeSession;
 import dev.muster.service.znode.ZnodeSnapshot;
+import io.micrometer.core.instrument.Timer;
 import java.lang.management.ManagementFactory;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,9 +36,11 @@ final class FourLetterWords {
           "wchc", "wchp", "wchs");
 
   private final ServerContext server;
+  private final Timer fsync;
 
-  FourLetterWords(ServerContext server) {
+  FourLetterWords(ServerContext server, Timer fsync) {
     this.server = server;
+    this.fsync = fsync;
   }
 
   /** Returns whether this is a valid allowlist entry. */
@@ -133,7 +137,7 @@ final class FourLetterWords {
     values.put("version", VERSION);
     values.put("server_state", mode());
     values.put("min_latency", stats.leastMillis());
-    values.put("avg_latency", String.format(Locale.ROOT, "%.4f", stats.averageMillis()));
+    values.put("avg_latency", stats.averageMillis());
     values.put("max_latency", stats.mostMillis());
     values.put("packets_received", stats.requests());
     values.put("packets_sent", stats.answers());
@@ -144,15 +148,30 @@ final class FourLetterWords {
     values.put("ephemerals_count", totals.ephemerals());
     values.put("approximate_data_size", totals.bytes());
     values.put("global_sessions", totals.sessions());
+    values.put("connection_request_count", stats.handshakes.sum());
+    values.put("connection_rejected", stats.rejectedConnections.sum());
+    values.put("auth_failed_count", stats.authFailures.sum());
     values.put("uptime", ManagementFactory.getRuntimeMXBean().getUptime());
     if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
       values.put("open_file_descriptor_count", unix.getOpenFileDescriptorCount());
       values.put("max_file_descriptor_count", unix.getMaxFileDescriptorCount());
     }
     values.putAll(ensembleMetrics(status));
+    values.putAll(stats.reads.metrics("readlatency"));
+    values.putAll(stats.updates.metrics("updatelatency"));
+    values.put("avg_fsynctime", fsync.mean(TimeUnit.MILLISECONDS));
+    values.put("max_fsynctime", (long) fsync.max(TimeUnit.MILLISECONDS));
+    values.put("cnt_fsynctime", fsync.count());
+    values.put("sum_fsynctime", (long) fsync.totalTime(TimeUnit.MILLISECONDS));
     StringBuilder text = new StringBuilder();
-    values.forEach((key, value) -> text.append("zk_" + key + "\t" + value + "\n"));
+    values.forEach((key, value) -> text.append("zk_" + key + "\t" + format(value) + "\n"));
     return text.toString();
+  }
+
+  private static String format(Object value) {
+    return value instanceof Double number
+        ? String.format(Locale.ROOT, "%.4f", number)
+        : value.toString();
   }
 
   /** Returns the {@code mntr} keys that only members of an ensemble report. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Pipeline {
   private final Runnable wake;
-  private final ServerStats figures;
+  private final ServerStats stats;
 
   /** Requests that are in flight or waiting to respond. */
   private final Deque<Turn> turns = new ArrayDeque<>();
@@ -29,9 +29,9 @@ final class Pipeline {
   /**
    * @param wake schedules {@link #proceed}; must be thread-safe
    */
-  Pipeline(Runnable wake, ServerStats figures) {
+  Pipeline(Runnable wake, ServerStats stats) {
     this.wake = wake;
-    this.figures = figures;
+    this.stats = stats;
   }
 
   /** Starts an asynchronous request, and calls {@link Turn#ready} when it completes. */
@@ -75,8 +75,9 @@ final class Pipeline {
 
   private void read(boolean isBarrier, Runnable answer) {
     if (turns.isEmpty()) {
+      long sinceNanos = System.nanoTime();
       answer.run();
-      figures.answered(0);
+      stats.reads.record(System.nanoTime() - sinceNanos);
     } else {
       add(new Turn(isBarrier, null, answer));
     }
@@ -98,7 +99,7 @@ final class Pipeline {
   }
 
   private void add(Turn turn) {
-    figures.outstanding(1);
+    stats.outstanding(1);
     if (later.isEmpty() && mayEnter(turn)) {
       enter(turn);
     } else {
@@ -128,9 +129,10 @@ final class Pipeline {
       }
       turns.remove();
       started -= first.start == null ? 0 : 1;
-      figures.outstanding(-1);
+      stats.outstanding(-1);
       answer.run();
-      figures.answered(System.nanoTime() - first.sinceNanos);
+      boolean isWrite = first.start != null && !first.isBarrier;
+      (isWrite ? stats.updates : stats.reads).record(System.nanoTime() - first.sinceNanos);
       barriers -= first.isBarrier ? 1 : 0;
       while (!later.isEmpty() && mayEnter(later.peek())) {
         enter(later.remove());
@@ -140,7 +142,7 @@ final class Pipeline {
 
   /** Drops all pending requests after a disconnect. */
   void abandon() {
-    figures.outstanding(-size());
+    stats.outstanding(-size());
     turns.clear();
     later.clear();
   }

@@ -21,8 +21,8 @@ import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.proto.AuthPacket;
 import org.apache.zookeeper.proto.ErrorResponse;
+import org.apache.zookeeper.proto.GetSASLRequest;
 import org.apache.zookeeper.proto.RequestHeader;
-import org.apache.zookeeper.proto.SetSASLResponse;
 import org.apache.zookeeper.proto.SyncRequest;
 import org.apache.zookeeper.proto.SyncResponse;
 import org.jboss.logging.Logger;
@@ -40,6 +40,7 @@ final class Requests {
   private final Connection connection;
   private final Outbox out;
   private final Pipeline pipeline;
+  private final AuthRequests auth;
 
   private final AtomicLong received = new AtomicLong();
 
@@ -60,6 +61,7 @@ final class Requests {
     this.connection = connection;
     this.out = out;
     this.pipeline = pipeline;
+    this.auth = new AuthRequests(server, connection, this::answerAside);
   }
 
   /**
@@ -92,6 +94,9 @@ final class Requests {
   }
 
   private void request(int xid, int type, BinaryInputArchive in) throws IOException {
+    if (!auth.admit(xid, type)) {
+      return;
+    }
     if (connection.isReadOnly() && Operation.takesMajority(type)) {
       pipeline.read(() -> answer(xid, KeeperCode.NOT_READ_ONLY, null));
       return;
@@ -120,8 +125,8 @@ final class Requests {
       case OpCode.PING -> ping();
       case OpCode.MULTI -> write(xid, MultiRecord.read(in, true), true);
       case OpCode.SYNC -> sync(xid, Jute.read(new SyncRequest(), in).getPath());
-      case OpCode.AUTH -> authenticate(xid, Jute.read(new AuthPacket(), in));
-      case OpCode.SASL -> answerAside(xid, KeeperCode.OK, new SetSASLResponse()); // Unsupported.
+      case OpCode.AUTH -> auth.addAuth(xid, Jute.read(new AuthPacket(), in));
+      case OpCode.SASL -> auth.sasl(xid, Jute.read(new GetSASLRequest(), in));
       case OpCode.WHO_AM_I ->
           pipeline.read(
               () -> answer(xid, KeeperCode.OK, Jute.whoAmI(connection.caller().whoAmI())));
@@ -136,7 +141,7 @@ final class Requests {
     isClosing = true;
     pipeline.read(
         () -> {
-          answerAside(xid, KeeperCode.UNIMPLEMENTED);
+          answerAside(xid, KeeperCode.UNIMPLEMENTED, null);
           connection.closeAfterResponses();
         });
   }
@@ -164,10 +169,6 @@ final class Requests {
   }
 
   /** Responds with zxid 0, for requests that do not involve the tree. */
-  private void answerAside(int xid, int error) {
-    answerAside(xid, error, null);
-  }
-
   private void answerAside(int xid, int error, @Nullable Record body) {
     if (pipeline.isIdle()) { // Otherwise a pending response may have to precede the events.
       out.release(server.view().snapshot().revision());
@@ -177,32 +178,11 @@ final class Requests {
 
   /** Responds immediately, ahead of pending requests. */
   private void ping() {
-    server.stats().answered(0);
+    server.stats().reads.record(0);
     if (pipeline.isIdle()) {
       answer(PING_XID, KeeperCode.OK, null);
     } else {
       answer(PING_XID, null, KeeperCode.OK, null);
-    }
-  }
-
-  // ---- authentication
-
-  private void authenticate(int xid, AuthPacket packet) {
-    if (!connection.caller().isUnknownToken(packet.getScheme(), packet.getAuth())) {
-      addCredential(xid, packet);
-    } else {
-      // The token may have just been created on another node, and clients do not retry.
-      connection.waitFor(server.znodes().sync(), () -> addCredential(xid, packet));
-    }
-  }
-
-  private void addCredential(int xid, AuthPacket packet) {
-    try {
-      connection.caller().authenticate(packet.getScheme(), packet.getAuth());
-      answerAside(xid, KeeperCode.OK);
-    } catch (ZnodeException unknown) {
-      answerAside(xid, unknown.code());
-      connection.closeAfterResponses();
     }
   }
 

@@ -1,18 +1,22 @@
 package dev.muster.protocol.zookeeper;
 
+import dev.muster.protocol.zookeeper.sasl.SaslAuthenticator;
 import dev.muster.service.znode.ConsistentView;
 import dev.muster.service.znode.ZnodeService;
+import io.micrometer.core.instrument.Timer;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** The state that all connections of a node share. Thread-safe. */
 final class ServerContext {
   private final ZnodeService znodes;
   private final ZooKeeperSettings settings;
+  private final @Nullable SaslAuthenticator sasl;
 
   private final ServerStats stats = new ServerStats();
-  private final FourLetterWords words = new FourLetterWords(this);
+  private final FourLetterWords words;
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
 
   private volatile boolean isReadOnly;
@@ -20,9 +24,15 @@ final class ServerContext {
   /** The connection that holds each session on this node. */
   private final Map<Long, Connection> holders = new ConcurrentHashMap<>();
 
-  ServerContext(ZnodeService znodes, ZooKeeperSettings settings) {
+  ServerContext(
+      ZnodeService znodes,
+      ZooKeeperSettings settings,
+      @Nullable SaslAuthenticator sasl,
+      Timer fsync) {
     this.znodes = znodes;
     this.settings = settings;
+    this.sasl = sasl;
+    this.words = new FourLetterWords(this, fsync);
   }
 
   ZnodeService znodes() {
@@ -31,6 +41,11 @@ final class ServerContext {
 
   ZooKeeperSettings settings() {
     return settings;
+  }
+
+  /** Returns null if SASL is off. */
+  @Nullable SaslAuthenticator sasl() {
+    return sasl;
   }
 
   ConsistentView view() {

@@ -1,27 +1,21 @@
 package dev.muster.protocol.zookeeper;
 
-import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
 /** Request statistics for the four-letter commands. Thread-safe. */
 final class ServerStats {
+  final LatencySummary reads = new LatencySummary();
+  final LatencySummary updates = new LatencySummary();
+  final LongAdder handshakes = new LongAdder();
+  final LongAdder rejectedConnections = new LongAdder();
+  final LongAdder authFailures = new LongAdder();
+
   private final LongAdder received = new LongAdder();
-  private final LongAdder answered = new LongAdder();
   private final LongAdder waiting = new LongAdder();
-  private final LongAdder nanos = new LongAdder();
-  private final LongAccumulator least = new LongAccumulator(Math::min, Long.MAX_VALUE);
-  private final LongAccumulator most = new LongAccumulator(Math::max, 0);
 
   void received() {
     received.increment();
-  }
-
-  /** Records a response and its latency. */
-  void answered(long tookNanos) {
-    answered.increment();
-    nanos.add(tookNanos);
-    least.accumulate(tookNanos);
-    most.accumulate(tookNanos);
   }
 
   /** Adjusts the number of outstanding requests by a signed amount. */
@@ -38,27 +32,31 @@ final class ServerStats {
   }
 
   long answers() {
-    return answered.sum();
+    return reads.count() + updates.count();
   }
 
   double averageMillis() {
-    long count = answered.sum();
-    return count == 0 ? 0 : nanos.sum() / 1e6 / count;
+    return (reads.sumMillis() + updates.sumMillis()) / Math.max(1, answers());
   }
 
   long leastMillis() {
-    return answered.sum() == 0 ? 0 : least.get() / 1_000_000;
+    return Stream.of(reads, updates)
+        .filter(kind -> kind.count() > 0)
+        .mapToLong(LatencySummary::minMillis)
+        .min()
+        .orElse(0);
   }
 
   long mostMillis() {
-    return most.get() / 1_000_000;
+    return Math.max(reads.maxMillis(), updates.maxMillis());
   }
 
   void reset() {
     received.reset();
-    answered.reset();
-    nanos.reset();
-    least.reset();
-    most.reset();
+    reads.reset();
+    updates.reset();
+    handshakes.reset();
+    rejectedConnections.reset();
+    authFailures.reset();
   }
 }

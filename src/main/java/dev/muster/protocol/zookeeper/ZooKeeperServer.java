@@ -2,8 +2,10 @@ package dev.muster.protocol.zookeeper;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import dev.muster.protocol.zookeeper.sasl.SaslAuthenticator;
 import dev.muster.service.znode.ZnodeService;
 import dev.muster.service.znode.ZnodeSession;
+import io.micrometer.core.instrument.Timer;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -38,10 +40,15 @@ public final class ZooKeeperServer implements AutoCloseable {
   private volatile @Nullable Long sweeper;
   private long ledAtMillis;
 
-  public ZooKeeperServer(Vertx vertx, ZnodeService znodes, ZooKeeperSettings settings) {
+  public ZooKeeperServer(
+      Vertx vertx,
+      ZnodeService znodes,
+      ZooKeeperSettings settings,
+      @Nullable SaslAuthenticator sasl,
+      Timer fsync) {
     this.vertx = vertx;
     this.settings = settings;
-    this.shared = new ServerContext(znodes, settings);
+    this.shared = new ServerContext(znodes, settings, sasl, fsync);
   }
 
   /** Listens on the configured address and port. */
@@ -135,6 +142,7 @@ public final class ZooKeeperServer implements AutoCloseable {
       socket.handler(connection::received);
       int max = settings.connectionsPerAddressMax();
       if (max > 0 && ofAddress > max) {
+        shared.stats().rejectedConnections.increment();
         connection.close();
       }
     }
@@ -155,7 +163,9 @@ public final class ZooKeeperServer implements AutoCloseable {
       ZnodeSession session = connection.session();
       long silent = now - connection.heardAtMillis();
       long allowed =
-          session == null ? ZooKeeperLimits.HANDSHAKE_MILLIS_MAX : session.timeoutMillis();
+          session == null
+              ? ZooKeeperLimits.HANDSHAKE_MILLIS_MAX
+              : (long) session.timeoutMillis() + settings.tickMillis();
       if (isCutOff != connection.isReadOnly()
           || silent > allowed
           || connection.caller().isRevokedOrExpired()

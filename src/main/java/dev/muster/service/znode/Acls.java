@@ -7,6 +7,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.regex.Pattern;
 import javax.security.auth.x500.X500Principal;
 
 /** Validates ACLs and derives the identities in them. */
@@ -15,6 +16,7 @@ final class Acls {
   static final String IP = "ip";
 
   static final String X509 = "x509";
+  static final String SASL = "sasl";
 
   /** Identifies a client by the name of its token. */
   static final String MUSTER = "muster";
@@ -22,6 +24,9 @@ final class Acls {
   private static final String WORLD = "world";
   private static final String AUTH = "auth";
   private static final Acl.Who ANYONE = new Acl.Who(WORLD, "anyone");
+
+  /** A user name, or a Kerberos principal with at most two components. */
+  private static final Pattern SASL_ID = Pattern.compile("[^@]*|[^/@]*+(?:/[^/@]*)?@[^/@]*");
 
   private Acls() {}
 
@@ -52,7 +57,7 @@ final class Acls {
     return new Acl(rules.stream().distinct().toList());
   }
 
-  private static boolean isValid(Acl.Who who) {
+  static boolean isValid(Acl.Who who) {
     if (who.id().indexOf('\n') >= 0) {
       return false;
     }
@@ -61,6 +66,7 @@ final class Acls {
       case DIGEST -> who.id().split(":").length == 2;
       case IP -> Acl.isRange(who.id());
       case MUSTER -> !who.id().isEmpty();
+      case SASL -> SASL_ID.matcher(who.id()).matches();
       case X509 -> isSubject(who.id());
       default -> false;
     };

@@ -24,6 +24,7 @@ public final class KeeperCode {
   public static final int NOT_READ_ONLY = -119;
   public static final int NO_WATCHER = -121;
   public static final int RECONFIG_DISABLED = -123;
+  public static final int SASL_REQUIRED = -124;
   public static final int QUOTA_EXCEEDED = -125;
 
   private KeeperCode() {}

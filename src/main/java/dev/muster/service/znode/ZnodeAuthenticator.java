@@ -50,6 +50,25 @@ public final class ZnodeAuthenticator {
         () -> trusted ? Identity.ANYONE : withSharedRoles(authentication.byCertificate(names)));
   }
 
+  /** Identifies the client by its SASL id. It keeps the roles of its certificate. */
+  ConnectionAccess bySasl(String address, String id, @Nullable X509Certificate certificate) {
+    var holder = new Holder(Holder.Kind.SASL, id);
+    List<Holder> names = names(certificate);
+    return new ConnectionAccess(
+        policy,
+        address,
+        () -> {
+          var who =
+              new Identity(
+                  Identity.Kind.SASL,
+                  holder.toString(),
+                  authentication.byCertificate(names).roles());
+          return trusted
+              ? Identity.ANYONE
+              : withSharedRoles(authentication.withRolesOf(who, holder));
+        });
+  }
+
   ConnectionAccess byToken(String address, String secret) {
     return new ConnectionAccess(
         policy, address, () -> withSharedRoles(authentication.bySecret(secret)));

@@ -1,6 +1,7 @@
 package dev.muster.service.znode;
 
 import dev.muster.access.Address;
+import dev.muster.access.Identity;
 import dev.muster.access.Rights;
 import dev.muster.access.Token;
 import dev.muster.access.Tokens;
@@ -18,6 +19,7 @@ import dev.muster.service.ServiceException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,7 @@ public final class ZnodeCaller {
   private volatile @Nullable Token token;
   private volatile List<Acl.Who> aclIds;
   private volatile boolean superUser;
+  private volatile boolean hasSaslId;
 
   ZnodeCaller(
       ZnodeAuthenticator authenticator, String address, @Nullable X509Certificate certificate) {
@@ -61,9 +64,37 @@ public final class ZnodeCaller {
       useToken(secret);
     } else if (Acls.DIGEST.equals(scheme)) {
       addDigest(credential);
-    } else if (aclIds.stream().noneMatch(id -> id.scheme().equals(scheme))) {
+    } else if (Acls.SASL.equals(scheme)
+        || aclIds.stream().noneMatch(id -> id.scheme().equals(scheme))) {
       throw new ZnodeException(KeeperCode.AUTH_FAILED);
     }
+  }
+
+  /** Adds the id that a SASL handshake verified. Returns false if an ACL could not contain it. */
+  public boolean addSaslId(String name, boolean bypassesAcls) {
+    var id = new Acl.Who(Acls.SASL, name);
+    if (!Acls.isValid(id)
+        || name.getBytes(StandardCharsets.UTF_8).length > ZnodeLimits.CREDENTIAL_BYTES_MAX) {
+      return false;
+    }
+    if (token == null) {
+      access = authenticator.bySasl(address, name, certificate);
+    }
+    addAclId(id, bypassesAcls);
+    hasSaslId = true;
+    return true;
+  }
+
+  public boolean hasSaslId() {
+    return hasSaslId;
+  }
+
+  public void auditSaslFailure() {
+    auditFailedSignIn(ErrorCode.TOKEN_NEEDED, "SASL authentication failed.");
+  }
+
+  private void auditFailedSignIn(ErrorCode code, String message) {
+    access.audit(Action.SIGN_IN, Address.of("access", "me"), new ServiceException(code, message));
   }
 
   /** Clients that only support digest authentication send their token as the password. */
@@ -79,8 +110,7 @@ public final class ZnodeCaller {
   private void useToken(String secret) {
     Token found = authenticator.findToken(secret);
     if (found == null) {
-      var error = new ServiceException(ErrorCode.INVALID_TOKEN, "The token is not valid.");
-      access.audit(Action.SIGN_IN, Address.of("access", "me"), error);
+      auditFailedSignIn(ErrorCode.INVALID_TOKEN, "The token is not valid.");
       throw new ZnodeException(KeeperCode.AUTH_FAILED);
     }
     token = found;
@@ -97,19 +127,28 @@ public final class ZnodeCaller {
       throw new ZnodeException(KeeperCode.AUTH_FAILED);
     }
     Acl.Who id = Acls.digest(credential);
+    addAclId(id, authenticator.isSuperUser(id));
+  }
+
+  private void addAclId(Acl.Who id, boolean bypassesAcls) {
     aclIds = Stream.concat(aclIds.stream(), Stream.of(id)).distinct().toList();
-    if (authenticator.isSuperUser(id)) {
+    if (bypassesAcls) {
       superUser = true;
     }
   }
 
   /** Returns the caller's identities without password hashes. */
   public List<Acl.Who> whoAmI() {
-    String name = access.identity().name();
-    return Stream.concat(
-            name.isEmpty() ? Stream.empty() : Stream.of(new Acl.Who(Acls.MUSTER, name)),
-            idsWithoutToken().map(ZnodeCaller::withoutHash))
-        .toList();
+    List<Acl.Who> ids = new ArrayList<>();
+    Identity identity = access.identity();
+    if (!identity.name().isEmpty() && identity.kind() != Identity.Kind.SASL) {
+      ids.add(new Acl.Who(Acls.MUSTER, identity.name()));
+    }
+    idsWithoutToken().map(ZnodeCaller::withoutHash).forEach(ids::add);
+    if (superUser) {
+      ids.add(new Acl.Who("super", ""));
+    }
+    return ids;
   }
 
   private static Acl.Who withoutHash(Acl.Who id) {

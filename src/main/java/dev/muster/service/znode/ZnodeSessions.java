@@ -13,14 +13,19 @@ import dev.muster.ledger.RefusedException;
 import dev.muster.ledger.UnavailableException;
 import dev.muster.session.Sessions;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Opens, resumes and closes sessions. A failed future means: try another node. */
 public final class ZnodeSessions {
+  /** Stored with each session, and marks it as a ZooKeeper session. */
+  private static final String OWNER_PREFIX = "ZooKeeper client at ";
+
   private final Ledger ledger;
   private final Sessions sessions;
   private final ConsistentView view;
@@ -31,6 +36,12 @@ public final class ZnodeSessions {
     this.view = view;
   }
 
+  /** Returns the unit, in milliseconds, to which a session's expiry is rounded up. */
+  public static ToLongFunction<Session> expiryGranularity(Duration tick) {
+    long tickMillis = Math.max(1, tick.toMillis());
+    return session -> session.owner().startsWith(OWNER_PREFIX) ? tickMillis : 1;
+  }
+
   /** Waits briefly for this node to reach the newest revision that a client has seen. */
   public CompletableFuture<?> catchUp(long revision) {
     return ledger.at(revision).orTimeout(ZnodeLimits.CATCH_UP_MILLIS_MAX, TimeUnit.MILLISECONDS);
@@ -38,7 +49,7 @@ public final class ZnodeSessions {
 
   public CompletableFuture<ZnodeSession> open(int timeoutMillis, String address) {
     createSystemNodes();
-    Command.OpenSession open = sessions.newSession(timeoutMillis, "ZooKeeper client at " + address);
+    Command.OpenSession open = sessions.newSession(timeoutMillis, OWNER_PREFIX + address);
     var session = new ZnodeSession(open.id(), 0, timeoutMillis, open.secret());
     return ledger.submit(open).thenCompose(reply -> whenVisible(revision(reply), session));
   }

@@ -48,6 +48,8 @@ final class AccessLists {
               List.of(new ACL(Perms.ALL, new Id("digest", "ann"))),
               List.of(new ACL(Perms.ALL, new Id("world", "ann"))),
               List.of(new ACL(Perms.ALL, new Id("nonsense", "ann"))),
+              List.of(new ACL(Perms.ALL, new Id("sasl", "ann/host@EXAMPLE.TEST"))),
+              List.of(new ACL(Perms.ALL, new Id("sasl", "ann@two@realms"))),
               List.of(new ACL(0, Ids.ANYONE_ID_UNSAFE)),
               List.of(),
               null));

@@ -28,6 +28,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.Watcher.Event.EventType;
+import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
@@ -36,8 +37,11 @@ import org.apache.zookeeper.proto.RequestHeader;
 import org.apache.zookeeper.server.EphemeralType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -50,6 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * -Dmuster.differential.address=host:port} judges a server that runs already.
  */
 @Tag("extended")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DifferentialTest {
   private static final int STEPS = 60;
 
@@ -111,6 +116,58 @@ class DifferentialTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"/config", "/services", "/history"})
+  @Order(1) // Other tests leave nodes there.
+  void enforcesTheAclOfPathsThatMusterAlsoUses(String root) throws Exception {
+    for (Contestant server : List.of(zookeeper, judged)) {
+      ZooKeeper owner = connect(server);
+      ZooKeeper anonymous = connect(server);
+      try {
+        owner.addAuthInfo("digest", "ann:secret".getBytes(StandardCharsets.UTF_8));
+        owner.create(root, null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+        for (String path : List.of("/a", "/a/b", "/a/b/c", "/leaf")) {
+          owner.create(root + path, null, AccessLists.OPEN, CreateMode.PERSISTENT);
+        }
+        for (Op denied :
+            List.of(
+                Op.delete(root + "/leaf", -1),
+                Op.setData(root, null, -1),
+                create(root + "/new", AccessLists.OPEN))) {
+          assertThrows(
+              KeeperException.NoAuthException.class, () -> anonymous.multi(List.of(denied)));
+        }
+        for (String path : List.of(root, root + "/a/b/c")) {
+          assertEquals(1, owner.setData(path, new byte[1], 0).getVersion());
+          assertEquals(1, owner.setACL(path, AccessLists.OPEN, 0).getAversion());
+        }
+        ZKUtil.deleteRecursive(anonymous, root);
+        assertNull(owner.exists(root, false));
+      } finally {
+        owner.close();
+        anonymous.close();
+      }
+    }
+  }
+
+  @Test
+  void mntrUsesZooKeepersKeysAndNumberFormats() throws IOException {
+    Set<String> lines = mntrFormats(judged);
+    assertTrue(
+        lines.containsAll(Set.of("zk_p99_readlatency\tN", "zk_avg_fsynctime\tN.N")),
+        lines::toString);
+    lines.removeAll(mntrFormats(zookeeper));
+    assertEquals(Set.of(), lines);
+  }
+
+  private static Set<String> mntrFormats(Contestant server) throws IOException {
+    return WireClient.fourLetters(server.address(), "mntr")
+        .lines()
+        .filter(line -> !line.startsWith("zk_version"))
+        .map(line -> line.replaceAll("\\b\\d+(E-\\d+)?", "N"))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
   @Test
   void greetsAsZooKeeperDoes() throws IOException {
     assertEquals(Greetings.heardFrom(zookeeper), Greetings.heardFrom(judged));
@@ -123,15 +180,19 @@ class DifferentialTest {
   /** Runs the scenario with ZooKeeper's own client against each server. */
   private static void assertBoth(Object expected, Scenario scenario) throws Exception {
     for (Contestant server : List.of(zookeeper, judged)) {
-      String address =
-          server.address().getAddress().getHostAddress() + ":" + server.address().getPort();
-      ZooKeeper client = new ZooKeeper(address, 30_000, event -> {});
+      ZooKeeper client = connect(server);
       try {
         assertEquals(expected, scenario.run(client), server.getClass().getSimpleName());
       } finally {
         client.close();
       }
     }
+  }
+
+  private static ZooKeeper connect(Contestant server) throws IOException {
+    String address =
+        server.address().getAddress().getHostAddress() + ":" + server.address().getPort();
+    return new ZooKeeper(address, 30_000, event -> {});
   }
 
   private static String createParent(ZooKeeper client) throws Exception {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.ledger.ClusterStatus;
 import dev.muster.ledger.ClusterStatus.Member;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.CreateMode;
@@ -51,6 +52,7 @@ class FourLetterWordsTest {
     "stat, '\nNode count: 5'",
     "mntr, 'zk_num_alive_connections\t2\n'",
     "mntr, 'zk_ephemerals_count\t1\n'",
+    "mntr, 'zk_connection_request_count\t1\n'",
     "conf, '\ntickTime=2000\n'",
     "conf, '\nmaxSessionTimeout=40000\n'",
     "cons, '(queued=0,recved=2,sent=2,sid=SESSION,to=30000)'",
@@ -63,6 +65,37 @@ class FourLetterWordsTest {
   void theyAreAnswered(String word, String part) throws Exception {
     String answer = say(word);
     assertTrue(answer.contains(part.replace("SESSION", session)), answer);
+  }
+
+  @Test
+  void mntrReportsTimersInMilliseconds() throws IOException {
+    door.fsync.record(Duration.ofMillis(2));
+    door.fsync.record(Duration.ofMillis(5));
+    List<String> lines = say("mntr").lines().toList();
+    assertTrue(
+        lines.containsAll(
+            List.of(
+                "zk_avg_fsynctime\t3.5000",
+                "zk_max_fsynctime\t5",
+                "zk_cnt_fsynctime\t2",
+                "zk_sum_fsynctime\t7",
+                "zk_cnt_updatelatency\t1")),
+        lines::toString);
+  }
+
+  @Test
+  void summarizesLatencies() {
+    var summary = new LatencySummary();
+    summary.record(900_000_000);
+    summary.reset();
+    for (int i = 0; i < 1_000; i++) {
+      summary.record(i % 4 == 0 ? 10_000_000 : 2_000_000);
+    }
+    assertEquals(
+        Map.of(
+            "avg_x", 4.0, "min_x", 2L, "max_x", 10L, "cnt_x", 1_000L, "sum_x", 4_000L, "p50_x", 2L,
+            "p95_x", 10L, "p99_x", 10L, "p999_x", 10L),
+        summary.metrics("x"));
   }
 
   @Test

@@ -14,12 +14,14 @@ import dev.muster.duty.MemoryHeartbeats;
 import dev.muster.ledger.LocalLedger;
 import dev.muster.ledger.Steps;
 import dev.muster.ledger.Turns;
+import dev.muster.protocol.zookeeper.sasl.SaslAuthenticator;
 import dev.muster.service.Policy;
 import dev.muster.service.RateLimits;
 import dev.muster.service.access.AuthenticationService;
 import dev.muster.service.znode.ZnodeAuthenticator;
 import dev.muster.service.znode.ZnodeService;
 import dev.muster.session.Sessions;
+import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -40,6 +42,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
+import org.jspecify.annotations.Nullable;
 
 /** This door over a ledger of one process, and ZooKeeper's own clients to it. */
 final class LocalServer implements Contestant {
@@ -57,6 +60,7 @@ final class LocalServer implements Contestant {
       Journal.open(
           auditDirectory, "test", new Journal.Retention(Duration.ofDays(1), 1 << 30), now::get);
   final ZnodeService znodes;
+  final Timer fsync = new SimpleMeterRegistry().timer("fsync");
 
   private final Vertx vertx = Vertx.vertx();
   final ZooKeeperServer server;
@@ -71,6 +75,11 @@ final class LocalServer implements Contestant {
    * @param trusted whether who shows nothing may do everything
    */
   LocalServer(ZooKeeperSettings settings, boolean trusted) throws Exception {
+    this(settings, trusted, null);
+  }
+
+  LocalServer(ZooKeeperSettings settings, boolean trusted, @Nullable SaslAuthenticator sasl)
+      throws Exception {
     var authority = new Authority();
     var rateLimits =
         new RateLimits(Admittance.TOKENS, new RateLimiter(), new SimpleMeterRegistry());
@@ -88,7 +97,7 @@ final class LocalServer implements Contestant {
             new Sessions(ledger, new MemoryHeartbeats()),
             authenticator,
             settings.enforcesQuotas());
-    server = new ZooKeeperServer(vertx, znodes, settings);
+    server = new ZooKeeperServer(vertx, znodes, settings, sasl, fsync);
     port =
         server
             .listen()

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -44,6 +45,11 @@ public final class RealZooKeeper implements Contestant {
    * @param settings lines of its configuration, such as {@code tickTime=500}; a later one wins
    */
   static RealZooKeeper start(Path folder, String... settings) throws IOException {
+    return start(folder, List.of(), settings);
+  }
+
+  static RealZooKeeper start(Path folder, List<String> jvmOptions, String... settings)
+      throws IOException {
     InetSocketAddress address =
         new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free());
     List<String> lines =
@@ -58,18 +64,19 @@ public final class RealZooKeeper implements Contestant {
                 "4lw.commands.whitelist=*",
                 "extendedTypesEnabled=true",
                 "enforceQuota=true",
+                "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider",
                 // Nobody pulls its plug, and a test does thousands of writes one by one.
                 "forceSync=no"));
     lines.addAll(List.of(settings));
-    Process process =
-        launch(
-            folder,
-            lines,
-            "-Xmx256m",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            // Containers that are empty stay, so that no comparison depends on the hour.
-            "-Dznode.container.checkIntervalMs=" + Integer.MAX_VALUE);
+    List<String> options = new ArrayList<>(jvmOptions);
+    Collections.addAll(
+        options,
+        "-Xmx256m",
+        "-XX:+UseSerialGC",
+        "-XX:TieredStopAtLevel=1",
+        // Containers that are empty stay, so that no comparison depends on the hour.
+        "-Dznode.container.checkIntervalMs=" + Integer.MAX_VALUE);
+    Process process = launch(folder, lines, options.toArray(String[]::new));
     RealZooKeeper server = new RealZooKeeper(address, process);
     server.awaitReady(folder);
     return server;

@@ -29,7 +29,7 @@ public record AuditFilterParams(
             schema =
                 @Schema(
                     type = SchemaType.STRING,
-                    enumeration = {"token", "user", "certificate", "single-sign-on"}))
+                    enumeration = {"token", "user", "certificate", "single-sign-on", "sasl"}))
         @RestQuery
         @Nullable String kind,
     @Parameter(description = "The author given by the caller") @RestQuery @Nullable String author,
