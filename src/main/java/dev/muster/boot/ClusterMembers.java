@@ -44,6 +44,10 @@ final class ClusterMembers {
     String text = config.cluster().members().orElse("").trim();
     Path directory = DataDirectory.raft(config.data().dir());
     if (text.isEmpty()) {
+      if (config.cluster().join()) {
+        throw new IllegalArgumentException(
+            "muster.cluster.join requires muster.cluster.members with this node's name@host:port");
+      }
       return new RaftConfig(
           config.cluster().name(),
           self,
@@ -83,7 +87,8 @@ final class ClusterMembers {
         members.stream().map(member -> member.host + ":" + member.port).toList(),
         directory,
         config.data().snapshotLogBytes(),
-        tls(config.cluster().tls()));
+        tls(config.cluster().tls()),
+        config.cluster().join());
   }
 
   private static @Nullable MemberFiles tls(MusterConfig.Tls tls) {

@@ -58,7 +58,7 @@ final class Exposure {
    * @throws CannotStartException if others could, and nobody wants so
    */
   static void ofMembers(RaftConfig raft, MusterConfig muster) {
-    if (raft.members().size() > 1
+    if (raft.hasClusterPort()
         && raft.tls() == null
         && !muster.insecure().plainMembers()
         && !isLoopback(raft.bindAddress())) {

@@ -38,7 +38,7 @@ final class FreePorts {
    * @throws CannotStartException if it cannot
    */
   static void checkRaft(RaftConfig raft) {
-    if (raft.members().size() == 1) {
+    if (!raft.hasClusterPort()) {
       return;
     }
     try {

@@ -19,6 +19,7 @@ import dev.muster.duty.HeartbeatRelay;
 import dev.muster.duty.Heartbeats;
 import dev.muster.duty.NodeReaper;
 import dev.muster.duty.SessionExpiry;
+import dev.muster.ledger.ClusterMembership;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.LedgerListener;
 import dev.muster.ledger.Peers;
@@ -31,6 +32,7 @@ import dev.muster.raft.log.LogOptions;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.service.znode.ZnodeSessions;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.quarkus.runtime.Quarkus;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
@@ -38,6 +40,7 @@ import jakarta.enterprise.inject.Typed;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -46,6 +49,9 @@ import org.jboss.logging.Logger;
 /** Makes the replicated log, what the leader does unasked, and the way of heartbeats to it. */
 class LedgerProducer {
   private static final Logger LOG = Logger.getLogger("muster");
+
+  /** Lets a node respond to the request for its own removal before it exits. */
+  private static final long EXIT_DELAY_SECONDS = 2;
 
   /** This node of the cluster: its ledger and its duties, which begin and end together. */
   static final class ClusterNode {
@@ -141,7 +147,7 @@ class LedgerProducer {
         "%s: data in %s, %s",
         raft.raftId(),
         raft.directory().toAbsolutePath(),
-        raft.members().size() == 1 ? "single-node cluster" : "members " + raft.members());
+        raft.hasClusterPort() ? "members " + raft.members() : "single-node cluster");
     try {
       DataDirectory.create(config.data().dir());
       ClusterNode node =
@@ -157,11 +163,18 @@ class LedgerProducer {
               masterKeys,
               journal::get);
       LeaseMeters.gauges(registry, node.leases);
+      var unused = node.ledger.removed().thenRun(LedgerProducer::exitAfterRemoval);
       return node;
     } catch (Exception failed) {
       throw StartFailures.ofNode(
           failed, raft.directory().toAbsolutePath(), raft.bindAddress() + ":" + raft.port());
     }
+  }
+
+  private static void exitAfterRemoval() {
+    LOG.info("This node was removed from the cluster and is shutting down");
+    CompletableFuture.delayedExecutor(EXIT_DELAY_SECONDS, TimeUnit.SECONDS)
+        .execute(() -> Quarkus.asyncExit(0));
   }
 
   void close(@Disposes ClusterNode node) {
@@ -173,6 +186,12 @@ class LedgerProducer {
   @Typed(Ledger.class)
   Ledger ledger(ClusterNode node) {
     return node.ledger;
+  }
+
+  @Produces
+  @Singleton
+  ClusterMembership membership(ClusterNode node) {
+    return node.ledger.membership();
   }
 
   @Produces

@@ -71,6 +71,10 @@ public interface MusterConfig {
      */
     Optional<String> members();
 
+    /** Whether a node without data waits to be added to a cluster instead of founding one. */
+    @WithDefault("false")
+    boolean join();
+
     /** Tells clusters apart that can reach each other; the same on every node. */
     @WithDefault("muster")
     String name();

@@ -1,6 +1,8 @@
 package dev.muster.ledger;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param commitPosition the newest position of the log known to be committed
  * @param appliedPosition the newest position this node has applied
  * @param members all members of the cluster; what is unknown of one here is absent
+ * @param voters the names of the members that count toward the quorum
  */
 public record ClusterStatus(
     String node,
@@ -22,9 +25,35 @@ public record ClusterStatus(
     long logBytes,
     long snapshotBytes,
     boolean ready,
-    List<Member> members) {
+    List<Member> members,
+    Set<String> voters) {
   public ClusterStatus {
     members = List.copyOf(members);
+    voters = Set.copyOf(voters);
+  }
+
+  /** Creates the status of a cluster in which every member votes. */
+  public ClusterStatus(
+      String node,
+      @Nullable String leader,
+      long term,
+      long commitPosition,
+      long appliedPosition,
+      long logBytes,
+      long snapshotBytes,
+      boolean ready,
+      List<Member> members) {
+    this(
+        node,
+        leader,
+        term,
+        commitPosition,
+        appliedPosition,
+        logBytes,
+        snapshotBytes,
+        ready,
+        members,
+        members.stream().map(Member::name).collect(Collectors.toSet()));
   }
 
   public boolean isLeader() {
@@ -33,13 +62,17 @@ public record ClusterStatus(
 
   /** How many members must agree. */
   public int quorum() {
-    return members.size() / 2 + 1;
+    return voters.size() / 2 + 1;
   }
 
   /** How many more of those in touch may fail until too few are left to agree. */
   public int failuresTolerated() {
-    int reachable = (int) members.stream().filter(Member::reachable).count();
-    return Math.max(0, reachable - quorum());
+    return Math.max(0, reachableVoters() - quorum());
+  }
+
+  public int reachableVoters() {
+    return (int)
+        members.stream().filter(member -> member.reachable && voters.contains(member.name)).count();
   }
 
   /**

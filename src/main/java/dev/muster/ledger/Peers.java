@@ -45,7 +45,10 @@ public interface Peers {
     NODES(20),
 
     /** What was tried on a node: its audit trail. */
-    AUDIT(21);
+    AUDIT(21),
+
+    /** Membership requests for the leader. */
+    MEMBERSHIP(28);
 
     private final int number;
 

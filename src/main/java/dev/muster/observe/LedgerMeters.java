@@ -4,7 +4,12 @@ import dev.muster.ledger.ClusterStatus;
 import dev.muster.ledger.Ledger;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 import io.quarkus.runtime.Startup;
+import io.quarkus.runtime.StartupEvent;
+import io.vertx.core.Vertx;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.util.function.ToDoubleFunction;
 
@@ -12,7 +17,13 @@ import java.util.function.ToDoubleFunction;
 @Singleton
 @Startup
 public class LedgerMeters {
+  private static final long MEMBERS_REFRESH_MILLIS = 1_000;
+
+  private final Ledger ledger;
+  private final MultiGauge memberLag;
+
   LedgerMeters(MeterRegistry registry, Ledger ledger) {
+    this.ledger = ledger;
     gauge(registry, ledger, "muster.revision", "Current store revision", l -> l.local().revision());
     gauge(
         registry,
@@ -82,12 +93,25 @@ public class LedgerMeters {
         "muster.snapshot.bytes",
         "Size of the latest snapshot",
         l -> l.status().snapshotBytes());
-    for (ClusterStatus.Member member : ledger.status().members()) {
-      Gauge.builder("muster.member.lag", ledger, l -> lagOf(l, member.name()))
-          .description("Log entries that a member is behind; NaN if unknown")
-          .tag("member", member.name())
-          .register(registry);
-    }
+    memberLag =
+        MultiGauge.builder("muster.member.lag")
+            .description("Log entries that a member is behind; NaN if unknown")
+            .register(registry);
+    refreshMembers();
+  }
+
+  void trackMembership(@Observes StartupEvent started, Vertx vertx) {
+    vertx.setPeriodic(MEMBERS_REFRESH_MILLIS, timer -> refreshMembers());
+  }
+
+  private void refreshMembers() {
+    memberLag.register(
+        ledger.status().members().stream()
+            .<MultiGauge.Row<?>>map(
+                member ->
+                    MultiGauge.Row.of(
+                        Tags.of("member", member.name()), ledger, l -> lagOf(l, member.name())))
+            .toList());
   }
 
   private static double lagOf(Ledger ledger, String name) {

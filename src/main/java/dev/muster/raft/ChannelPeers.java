@@ -14,6 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
@@ -57,6 +59,7 @@ final class ChannelPeers implements Peers, Receiver {
   private final Function<Address, @Nullable String> names;
   private final Questions questions;
   private volatile SortedMap<String, Address> present = new TreeMap<>();
+  private volatile Predicate<String> isMember = name -> true;
   private volatile @Nullable JChannel channel;
   private volatile RaftListener.@Nullable Leader leader;
 
@@ -83,6 +86,11 @@ final class ChannelPeers implements Peers, Receiver {
   void channel(JChannel newChannel) {
     channel = newChannel;
     newChannel.setReceiver(this);
+  }
+
+  /** Hides nodes that share the channel without being members from {@link #up}. */
+  void restrictTo(Predicate<String> members) {
+    isMember = members;
   }
 
   void leader(RaftListener.@Nullable Leader newLeader) {
@@ -113,7 +121,9 @@ final class ChannelPeers implements Peers, Receiver {
 
   @Override
   public SortedSet<String> up() {
-    return new TreeSet<>(present.keySet());
+    return present.keySet().stream()
+        .filter(isMember.or(self::equals))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   @Override

@@ -3,12 +3,10 @@ package dev.muster.raft;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +38,7 @@ final class DivergenceGuard {
   private static final Logger LOG = Logger.getLogger(DivergenceGuard.class);
 
   private final String self;
-  private final Set<String> members;
+  private final Supplier<List<String>> voters;
   private final Supplier<@Nullable String> leader;
   private final Halt halt;
   private final long[] positions = new long[POSITIONS_KEPT];
@@ -66,9 +64,9 @@ final class DivergenceGuard {
   private record Finding(Halt.Reason reason, String message) {}
 
   DivergenceGuard(
-      String self, Collection<String> members, Supplier<@Nullable String> leader, Halt halt) {
+      String self, Supplier<List<String>> voters, Supplier<@Nullable String> leader, Halt halt) {
     this.self = self;
-    this.members = Set.copyOf(members);
+    this.voters = voters;
     this.leader = leader;
     this.halt = halt;
   }
@@ -133,7 +131,7 @@ final class DivergenceGuard {
   }
 
   private synchronized @Nullable Finding hear(String member, Report theirs, long nowNanos) {
-    if (!members.contains(member) || member.equals(self)) {
+    if (!voters.get().contains(member) || member.equals(self)) {
       return null;
     }
     Heard before = heard.get(member);
@@ -158,7 +156,9 @@ final class DivergenceGuard {
     Report own = at(theirs.position());
     boolean agrees = own != null && own.chain() == theirs.chain();
     if (dispute == null && own != null && !agrees) {
-      dispute = new Dispute(self, members.size(), own, nowNanos);
+      // A non-voter counts itself in its own dispute, but no voter counts it.
+      List<String> names = voters.get();
+      dispute = new Dispute(self, names.size() + (names.contains(self) ? 0 : 1), own, nowNanos);
       LOG.errorf(
           "State diverged at or before entry %d between this node (%s) and %s; checking with"
               + " the other members",

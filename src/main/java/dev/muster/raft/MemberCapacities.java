@@ -1,5 +1,6 @@
 package dev.muster.raft;
 
+import dev.muster.raft.membership.Configuration;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Collections;
@@ -35,7 +36,9 @@ final class MemberCapacities {
     members.forEach(member -> peers.send(member, ChannelPeers.CAPACITY, announcement));
   }
 
-  long smallestBytes() {
+  /** Returns the smallest capacity among this node and the current members. */
+  long smallestBytes(Configuration configuration) {
+    byMember.keySet().removeIf(name -> !configuration.contains(name) && !name.equals(peers.self()));
     return Collections.min(byMember.values());
   }
 }

@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemberLookup {
   private final JChannel channel;
-  private final List<String> hosts;
 
   /** Where each was when its name was last known. */
   private final Map<String, List<PhysicalAddress>> addresses = new HashMap<>();
@@ -32,16 +31,13 @@ final class MemberLookup {
   /** What JGroups found at the start. */
   private @Nullable Collection<PhysicalAddress> first;
 
-  /**
-   * @param hosts every member's, as {@code host[port]}
-   */
-  MemberLookup(JChannel channel, List<String> hosts) {
+  MemberLookup(JChannel channel) {
     this.channel = channel;
-    this.hosts = hosts;
   }
 
-  /** Blocks for as long as the name servers do. */
-  void look() {
+  /** Resolves the addresses, given as {@code host[port]}. Blocks on DNS. */
+  void look(List<String> hosts) {
+    addresses.keySet().retainAll(hosts);
     View view = channel.getView();
     TCPPING discovery = channel.getProtocolStack().findProtocol(TCPPING.class);
     if (discovery == null || (view != null && view.size() >= hosts.size())) {

@@ -1,22 +1,24 @@
 package dev.muster.raft;
 
+import dev.muster.raft.membership.Configuration;
 import dev.muster.raft.tls.MemberFiles;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One member's place in the cluster. With a single member nothing listens on the network.
+ * One member's place in the cluster.
  *
  * @param cluster its name, 1 to 64 characters: nothing is heard from members of others
  * @param raftId this member; one of {@code members}
- * @param members the ids of all members, the same on every node: one, three or five of them
+ * @param members the founding members, or with {@code join} the members to contact
  * @param bindAddress the address Raft listens on (unused by a single member)
  * @param port the port Raft listens on; 0 for any free one
- * @param initialHosts where members are found at start: {@code host:port}
+ * @param initialHosts the members' addresses as {@code host:port}, in the same order
  * @param directory the log, the vote and the snapshots
  * @param snapshotLogBytes the log size that starts a snapshot
  * @param tls how members know each other; null if whoever reaches the port is one
+ * @param join whether a node without data waits to be added instead of founding a cluster
  */
 public record RaftConfig(
     String cluster,
@@ -27,19 +29,22 @@ public record RaftConfig(
     List<String> initialHosts,
     Path directory,
     long snapshotLogBytes,
-    @Nullable MemberFiles tls) {
+    @Nullable MemberFiles tls,
+    boolean join) {
 
   /** The name of a cluster that was not given one. */
   public static final String CLUSTER = "muster";
 
-  private static final String NAME = "[A-Za-z0-9._-]{1,64}";
-
-  /** More members cost every write and win nothing. */
-  public static final int MEMBERS_MAX = 7;
+  private static final String NAME = Configuration.NAME_PATTERN;
 
   public static final long SNAPSHOT_LOG_BYTES = 64L << 20;
 
   public RaftConfig {
+    if (initialHosts.size() == members.size()) {
+      initialHosts =
+          members.stream().sorted().map(members::indexOf).map(initialHosts::get).toList();
+    }
+    int membersMax = join ? Configuration.MEMBERS_MAX : Configuration.VOTERS_MAX;
     members = members.stream().sorted().toList();
     initialHosts = List.copyOf(initialHosts);
     check(
@@ -48,8 +53,8 @@ public record RaftConfig(
             + cluster
             + "'");
     check(
-        !members.isEmpty() && members.size() <= MEMBERS_MAX,
-        "A cluster must have 1 to " + MEMBERS_MAX + " members, but has " + members.size());
+        !members.isEmpty() && members.size() <= membersMax,
+        "A cluster must have 1 to " + membersMax + " members, but has " + members.size());
     check(
         members.stream().distinct().count() == members.size(),
         "Member names must be distinct, but are " + members);
@@ -66,7 +71,7 @@ public record RaftConfig(
     check(snapshotLogBytes > 0, "snapshotLogBytes must be positive, but is " + snapshotLogBytes);
   }
 
-  /** Without TLS. */
+  /** Creates the settings of a founding member without TLS. */
   public RaftConfig(
       String cluster,
       String raftId,
@@ -85,7 +90,20 @@ public record RaftConfig(
         initialHosts,
         directory,
         snapshotLogBytes,
-        null);
+        null,
+        false);
+  }
+
+  /** Returns whether this node listens for other members. */
+  public boolean hasClusterPort() {
+    return join || members.size() > 1;
+  }
+
+  /** Returns a member's configured address, with an IPv6 host in brackets, or empty without one. */
+  String addressOf(String member) {
+    return hasClusterPort() && initialHosts.size() == members.size()
+        ? initialHosts.get(members.indexOf(member)).replaceFirst("^(.*:.*):", "[$1]:")
+        : "";
   }
 
   /** One node that is its own cluster: no network. */

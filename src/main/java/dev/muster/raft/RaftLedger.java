@@ -4,6 +4,7 @@ import dev.muster.core.Command;
 import dev.muster.core.Event;
 import dev.muster.core.Path;
 import dev.muster.core.State;
+import dev.muster.ledger.ClusterMembership;
 import dev.muster.ledger.ClusterStatus;
 import dev.muster.ledger.Disk;
 import dev.muster.ledger.Ledger;
@@ -13,6 +14,8 @@ import dev.muster.ledger.Peers;
 import dev.muster.memory.Heap;
 import dev.muster.raft.log.DirectoryLock;
 import dev.muster.raft.log.LogOptions;
+import dev.muster.raft.membership.Configuration;
+import dev.muster.raft.membership.ForwardingMembership;
 import dev.muster.raft.proposals.Proposals;
 import dev.muster.watch.Changes;
 import dev.muster.watch.EventLog;
@@ -23,6 +26,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -62,6 +66,7 @@ public final class RaftLedger implements Ledger, AutoCloseable {
   private final Stack stack;
   private final MemberCapacities capacities;
   private final HeapAdmission admission;
+  private final ClusterMembership membership;
 
   /** Who leads, and in which term. */
   private record Leadership(RaftListener.@Nullable Leader leader, long term) {}
@@ -128,7 +133,7 @@ public final class RaftLedger implements Ledger, AutoCloseable {
     this.lock = lock;
     Evidence.moveAside(config.directory());
     Files.createDirectories(config.directory());
-    KnownMembers.check(config.directory(), config.members());
+
     Halt keepingEvidence = Evidence.keepOnDivergence(config.directory(), halt);
     this.completions = Executors.newFixedThreadPool(2, threads("muster-completions"));
     this.events = new EventLog(completions);
@@ -145,7 +150,8 @@ public final class RaftLedger implements Ledger, AutoCloseable {
             listener,
             keepingEvidence);
     DivergenceGuard divergence =
-        new DivergenceGuard(config.raftId(), config.members(), this::leaderName, keepingEvidence);
+        new DivergenceGuard(
+            config.raftId(), () -> configuration().voters(), this::leaderName, keepingEvidence);
     this.stack =
         Stack.open(
             config,
@@ -157,7 +163,9 @@ public final class RaftLedger implements Ledger, AutoCloseable {
         new Checkpoints(
             divergence, peers, () -> stack.status().inTouch().values(), Stack::raftIdOf);
     this.capacities = new MemberCapacities(peers, capacityBytes);
-    this.admission = new HeapAdmission(this, capacities::smallestBytes);
+    this.admission = new HeapAdmission(this, () -> capacities.smallestBytes(configuration()));
+    this.membership =
+        new ForwardingMembership(this, peers, () -> members(stack.status()), stack::change);
     this.watchdog = new Watchdog(stack::progress, keepingEvidence);
     this.clocks = new ClockCheck(config.raftId(), () -> live.local().timeMillis());
   }
@@ -168,6 +176,7 @@ public final class RaftLedger implements Ledger, AutoCloseable {
     checkpoints.listen();
     peers.channel(stack.channel());
     stack.connect();
+    peers.restrictTo(name -> configuration().contains(name));
     proposals.start();
     timers.every(TIMEOUTS_EVERY, "muster-timeouts", proposals::tick);
     timers.every(LOOK_UP_EVERY, "muster-member-lookup", stack::lookForMembers);
@@ -189,7 +198,7 @@ public final class RaftLedger implements Ledger, AutoCloseable {
 
   @Override
   public long capacityBytes() {
-    return Math.min(Ledger.super.capacityBytes(), capacities.smallestBytes());
+    return Math.min(Ledger.super.capacityBytes(), capacities.smallestBytes(configuration()));
   }
 
   @Override
@@ -231,6 +240,19 @@ public final class RaftLedger implements Ledger, AutoCloseable {
     return peers;
   }
 
+  public ClusterMembership membership() {
+    return membership;
+  }
+
+  /** Completes when this node learns that it has been removed from the cluster. */
+  public CompletableFuture<Void> removed() {
+    return stack.removed().thenRunAsync(() -> {}, completions);
+  }
+
+  private Configuration configuration() {
+    return stack.status().configuration();
+  }
+
   /** Raft's own view of itself, for meters. */
   public RaftStatus raftStatus() {
     return stack.status();
@@ -256,7 +278,11 @@ public final class RaftLedger implements Ledger, AutoCloseable {
         raft.logBytes(),
         raft.snapshotBytes(),
         now.leader() != null && lag <= READY_LAG_MAX,
-        members(raft));
+        members(raft).stream()
+            .map(
+                member -> new ClusterStatus.Member(member.name(), member.reachable(), member.lag()))
+            .toList(),
+        Set.copyOf(raft.configuration().voters()));
   }
 
   @Override
@@ -265,15 +291,20 @@ public final class RaftLedger implements Ledger, AutoCloseable {
     return new Disk(directory.getTotalSpace(), directory.getUsableSpace());
   }
 
-  private List<ClusterStatus.Member> members(RaftStatus raft) {
-    List<ClusterStatus.Member> members = new ArrayList<>();
-    for (String name : config.members()) {
-      members.add(
-          new ClusterStatus.Member(
-              name,
-              name.equals(config.raftId()) || raft.inTouch().containsKey(name),
-              lagOf(name, raft)));
-    }
+  private List<ClusterMembership.Member> members(RaftStatus raft) {
+    List<ClusterMembership.Member> members = new ArrayList<>();
+    raft.configuration()
+        .members()
+        .forEach(
+            (name, member) ->
+                members.add(
+                    new ClusterMembership.Member(
+                        name,
+                        member.address().isEmpty() ? null : member.address(),
+                        member.role(),
+                        name.equals(raft.leaderId()),
+                        name.equals(config.raftId()) || raft.inTouch().containsKey(name),
+                        lagOf(name, raft))));
     return members;
   }
 

@@ -1,5 +1,6 @@
 package dev.muster.raft;
 
+import dev.muster.raft.membership.Configuration;
 import java.util.List;
 import java.util.Map;
 import org.jgroups.Address;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param abstaining whether this member still withholds its vote (see {@code Abstention})
  * @param leaderCommitIndex the highest commit index heard of in this term: own lag is the
  *     difference to {@code appliedIndex}
+ * @param configuration the members in effect, including a change that is not committed yet
  * @param inTouch where the members are that were heard lately, itself included once it has joined
  * @param peers the other members in touch; empty unless this member leads
  * @param logBytes what the log occupies
@@ -30,6 +32,7 @@ public record RaftStatus(
     long appendedIndex,
     long appliedIndex,
     long leaderCommitIndex,
+    Configuration configuration,
     Map<String, Address> inTouch,
     List<Peer> peers,
     long logBytes,

@@ -1,7 +1,10 @@
 package dev.muster.raft;
 
+import dev.muster.ledger.MembershipException;
 import dev.muster.raft.log.DurableLog;
 import dev.muster.raft.log.LogOptions;
+import dev.muster.raft.membership.Configuration;
+import dev.muster.raft.membership.MembershipChange;
 import dev.muster.raft.tls.MemberSockets;
 import dev.muster.raft.tls.RenewedCredentials;
 import java.io.ByteArrayInputStream;
@@ -17,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 import org.jgroups.Address;
 import org.jgroups.JChannel;
@@ -52,6 +56,7 @@ public final class Stack implements AutoCloseable {
   private final GuardedRaft raft;
   private final DurableLog log;
   private final MemberLookup lookup;
+  private final CompletableFuture<Void> removed = new CompletableFuture<>();
   private final Timers timers = new Timers();
 
   private Stack(RaftConfig config, JChannel channel, GuardedRaft raft, DurableLog log) {
@@ -59,7 +64,7 @@ public final class Stack implements AutoCloseable {
     this.channel = channel;
     this.raft = raft;
     this.log = log;
-    this.lookup = new MemberLookup(channel, bracketed(config.initialHosts()));
+    this.lookup = new MemberLookup(channel);
   }
 
   /**
@@ -78,6 +83,7 @@ public final class Stack implements AutoCloseable {
       throws Exception {
     RenewedCredentials credentials =
         config.tls() == null ? null : RenewedCredentials.of(config.tls());
+    Configuration members = MembersFile.load(config);
     Path logDirectory = config.directory().resolve(LOG_DIRECTORY);
     if (Fingerprint.isCopy(config.directory())) {
       Abstention.begin(config.directory());
@@ -90,12 +96,13 @@ public final class Stack implements AutoCloseable {
     DurableLog log = DurableLog.open(logDirectory, options.withHalt(halt));
     try {
       Fingerprint.renew(config.directory());
-      JChannel channel = new JChannel(stackOf(config)).name(config.raftId());
+      JChannel channel = new JChannel(stackOf(config, members)).name(config.raftId());
       GuardedRaft raft = channel.getProtocolStack().findProtocol(GuardedRaft.class);
       raft.machine(machine).halt(halt).listener(listener).abstention(abstention);
-      raft.log(log).members(config.members());
+      raft.log(log);
       raft.maxLogSize(config.snapshotLogBytes());
       Stack stack = new Stack(config, channel, raft, log);
+      raft.configuration(members, stack::configurationCommitted);
       if (credentials != null) {
         stack.secure(credentials);
       }
@@ -106,20 +113,50 @@ public final class Stack implements AutoCloseable {
     }
   }
 
+  private void configurationCommitted(Configuration committed) {
+    MembersFile.store(config.directory(), committed);
+    LOG.infof("%s: membership is now %s", config.raftId(), committed.encode());
+    if (committed.excludes(config.raftId())) {
+      removed.complete(null);
+    }
+  }
+
+  /** Completes on the Raft thread when this node learns that it has been removed. */
+  CompletableFuture<Void> removed() {
+    return removed;
+  }
+
+  /** See {@link GuardedRaft#change}. */
+  CompletableFuture<Void> change(MembershipChange change) {
+    boolean adds =
+        change.kind() == MembershipChange.Kind.ADD_LEARNER
+            || change.kind() == MembershipChange.Kind.ADD_REPLICA;
+    if (adds && !config.hasClusterPort()) {
+      return CompletableFuture.failedFuture(
+          new MembershipException(
+              MembershipException.Reason.NO_CLUSTER_PORT,
+              "This node has no cluster port. Restart it with muster.cluster.join=true and"
+                  + " muster.cluster.members="
+                  + config.raftId()
+                  + "@host:port."));
+    }
+    return raft.change(change);
+  }
+
   private void secure(RenewedCredentials credentials) {
     channel.getProtocolStack().getTransport().setSocketFactory(new MemberSockets(credentials));
     timers.every(LOOK_AT_CERTIFICATES_EVERY, "muster-certificates", credentials::look);
   }
 
   /** The XML with this member's values. */
-  private static InputStream stackOf(RaftConfig config) throws IOException {
-    String resource = config.members().size() == 1 ? "/raft/single.xml" : "/raft/tcp.xml";
+  private static InputStream stackOf(RaftConfig config, Configuration members) throws IOException {
+    String resource = config.hasClusterPort() ? "/raft/tcp.xml" : "/raft/single.xml";
     Map<String, String> values =
         Map.of(
             "muster.raft.id", config.raftId(),
             "muster.raft.address", config.bindAddress(),
             "muster.raft.port", Integer.toString(config.port()),
-            "muster.raft.hosts", String.join(",", bracketed(config.initialHosts())));
+            "muster.raft.hosts", String.join(",", hosts(config, members)));
     try (InputStream in =
         Objects.requireNonNull(Stack.class.getResourceAsStream(resource), resource)) {
       String xml = new String(in.readAllBytes(), StandardCharsets.UTF_8);
@@ -133,9 +170,15 @@ public final class Stack implements AutoCloseable {
     }
   }
 
-  /** JGroups writes {@code host[port]}. */
-  private static List<String> bracketed(List<String> hosts) {
-    return hosts.stream().map(host -> host.replaceFirst(":(\\d+)$", "[$1]")).toList();
+  /** Returns the configured and the replicated addresses in JGroups' {@code host[port]} form. */
+  private static List<String> hosts(RaftConfig config, Configuration members) {
+    return Stream.concat(
+            config.initialHosts().stream(),
+            members.members().values().stream().map(Configuration.Member::address))
+        .filter(address -> !address.isEmpty())
+        .map(address -> address.replaceFirst("^\\[?(.*?)]?:(\\d+)$", "$1[$2]"))
+        .distinct()
+        .toList();
   }
 
   private static String escaped(String value) {
@@ -169,7 +212,7 @@ public final class Stack implements AutoCloseable {
 
   /** See {@link MemberLookup#look}. */
   void lookForMembers() {
-    lookup.look();
+    lookup.look(hosts(config, status().configuration()));
   }
 
   /** For messages of our own between members (forwarding); its receiver is free for the caller. */

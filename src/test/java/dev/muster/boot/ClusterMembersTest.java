@@ -181,6 +181,11 @@ class ClusterMembersTest {
     public Cluster cluster() {
       return new Cluster() {
         @Override
+        public boolean join() {
+          return false;
+        }
+
+        @Override
         public Optional<String> members() {
           return Optional.ofNullable(members);
         }

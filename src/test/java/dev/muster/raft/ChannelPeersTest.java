@@ -171,7 +171,10 @@ class ChannelPeersTest {
     List<Halt.Reason> halts = new ArrayList<>();
     DivergenceGuard guard =
         new DivergenceGuard(
-            "n1", List.of("n1", "n2"), () -> null, (reason, message, cause) -> halts.add(reason));
+            "n1",
+            () -> List.of("n1", "n2"),
+            () -> null,
+            (reason, message, cause) -> halts.add(reason));
     ChannelPeers peers = peers();
     new Checkpoints(guard, peers, List::of, address -> "n2").listen();
     peers.receive(from(somebody, ChannelPeers.CHECKPOINT, 1, 2, 3));

@@ -26,7 +26,7 @@ class DivergenceGuardTest {
   private DivergenceGuard guard(String self) {
     return new DivergenceGuard(
         self,
-        MEMBERS,
+        () -> MEMBERS,
         () -> leader,
         (reason, message, cause) -> halts.add(self + " " + reason + " " + message));
   }

@@ -83,7 +83,8 @@ class SecureStackTest {
               member.initialHosts(),
               directory.resolve("stranger-" + others.size()),
               RaftConfig.SNAPSHOT_LOG_BYTES,
-              files);
+              files,
+              false);
       Stack stranger = open(config, new Journal());
       others.add(stranger);
       connect(stranger);
@@ -152,7 +153,8 @@ class SecureStackTest {
         config.initialHosts(),
         config.directory(),
         config.snapshotLogBytes(),
-        tls);
+        tls,
+        false);
   }
 
   private static void connect(Stack stack) {

@@ -46,7 +46,8 @@ public final class Stranger {
             List.of(arguments[2].split(",")),
             Path.of(arguments[1]),
             RaftConfig.SNAPSHOT_LOG_BYTES,
-            tls);
+            tls,
+            false);
     Stack stack =
         Stack.open(
             config,

@@ -151,7 +151,7 @@ public final class CheckRunner implements AutoCloseable {
       }
     }
     boolean led = status.leader() != null && reachable.contains(status.leader());
-    if (!led || 2 * reachable.size() <= status.members().size()) {
+    if (!led || status.reachableVoters() < status.quorum()) {
       reachable = Set.of();
     }
     if (reachable.equals(up)) {

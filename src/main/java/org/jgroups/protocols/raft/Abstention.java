@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>At first it is <em>disoriented</em>: it may be in an older term than its former life was,
  *       and its leader may have been replaced with that life's help. It takes no entries until so
  *       many others have told it their term that every majority that it was part of is among them:
- *       n - m + 1 members that do not abstain themselves (Viewstamped Replication's recovery, in
- *       Liskov and Cowling 2012, section 4.3, asks f + 1), or all others. It goes to the newest.
+ *       a majority of the voters that do not abstain themselves (Viewstamped Replication's
+ *       recovery, in Liskov and Cowling 2012, section 4.3, asks f + 1), or all others. It goes to
+ *       the newest.
  *   <li>Then it takes entries, and its acknowledgements count. Its vote counts only in an election
  *       in which <em>every</em> member answers.
  *   <li>It ends when the member, in one and the same term, has heard its leader's commit index and
@@ -47,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  *       Who helped to elect or to commit in a term did so in a majority, of which one that
  *       remembers has told its term: ours is not older. An election that was not over when it told
  *       ends within less than {@link Election#ROUND_NANOS} twice, before a new life is listened to
- *       ({@link Membership}).
+ *       ({@link Contacts}).
  *   <li><em>Afterwards it knows it all.</em> Entries committed in earlier terms are in the leader's
  *       log before its first own one. Entries of this term that our former life helped to commit:
  *       the leader drops that life's late acknowledgements when it sees the new one, and speaks to

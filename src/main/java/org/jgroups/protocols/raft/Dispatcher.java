@@ -1,10 +1,12 @@
 package org.jgroups.protocols.raft;
 
 import dev.muster.raft.log.NoSpaceException;
+import dev.muster.raft.membership.Configuration;
 import org.jgroups.Address;
 import org.jgroups.Message;
-import org.jgroups.ObjectMessage;
+import org.jgroups.raft.util.Utils;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Hands each message of another member to the part that answers it. Raft's thread only. */
 @NullMarked
@@ -12,6 +14,7 @@ final class Dispatcher {
   private final GuardedRaft raft;
   private final SnapshotReceiver receiver;
   private final Lineage lineage;
+  private @Nullable Address reportedOutdated;
 
   Dispatcher(GuardedRaft raft, SnapshotReceiver receiver) {
     this.raft = raft;
@@ -25,14 +28,13 @@ final class Dispatcher {
    */
   void receive(Message message, RaftHeader header) {
     Address from = message.src();
-    String member = from == null ? null : raft.memberId(from);
-    if (from == null
-        || member == null
-        || !lineage.admits(from, member, header)
-        || !raft.membership().heard(from, member)) {
+    String member = from == null ? null : Utils.extractRaftId(from);
+    Announcement announcement = Announcement.in(message, header);
+    if (from == null || member == null || !admits(from, member, header, announcement)) {
       return;
     }
-    if (header instanceof RaftSignal signal && handleOfAnyTerm(from, member, signal)) {
+    if (header instanceof RaftSignal signal
+        && handleOfAnyTerm(from, member, signal, announcement)) {
       return;
     }
     if (header.currTerm() < raft.currentTerm()) {
@@ -52,10 +54,62 @@ final class Dispatcher {
     }
   }
 
-  private boolean handleOfAnyTerm(Address from, String member, RaftSignal signal) {
+  /**
+   * Returns whether the sender is a member, after adopting any newer configuration it announces.
+   */
+  private boolean admits(
+      Address from, String member, RaftHeader header, @Nullable Announcement announcement) {
+    Configurations configurations = raft.configurations();
+    Configuration theirs = announcement == null ? Configuration.NONE : announcement.committed();
+    long ahead = theirs.version() - configurations.committed().version();
+    if (!configurations.isMember(member) && !(ahead > 0 && theirs.contains(raft.raftId()))) {
+      if (announcement != null && ahead < 0) {
+        raft.ping(from); // Tells a removed member about its removal.
+      }
+      return false;
+    }
+    if (!lineage.admits(from, member, header)) {
+      return false;
+    }
+    if (raft.leader() == null || from.equals(raft.leader())) {
+      configurations.adopt(theirs);
+    }
+    return configurations.isMember(member)
+        && (announcement != null || isCompatible(from, member, header))
+        && raft.contacts().heard(from, member);
+  }
+
+  /** A version without membership changes would count its quorum among the founding members. */
+  private boolean isCompatible(Address from, String member, RaftHeader header) {
+    if (raft.configurations().latest().version() == 0
+        || raft.contacts().hasAnnounced(from, member)) {
+      return true;
+    }
+    if (header instanceof RaftSignal signal
+        && signal.kind == RaftSignal.Kind.PING
+        && !from.equals(reportedOutdated)) {
+      reportedOutdated = from;
+      raft.getLog()
+          .error(
+              "%s: ignoring %s until it is upgraded, because the membership has changed",
+              raft.raftId(), member);
+    }
+    return false;
+  }
+
+  private boolean handleOfAnyTerm(
+      Address from, String member, RaftSignal signal, @Nullable Announcement announcement) {
     switch (signal.kind) {
-      case PING -> raft.recovery().heardTerm(member, signal.currTerm(), signal.flag);
-      case LEAVING -> raft.membership().left(from);
+      case PING -> {
+        raft.contacts().pinged(member, signal.flag, announcement != null);
+        raft.recovery()
+            .heardTerm(
+                member,
+                signal.currTerm(),
+                signal.flag,
+                announcement == null ? Configuration.NONE : announcement.latest());
+      }
+      case LEAVING -> raft.contacts().left(from);
       case PRE_VOTE_REQUEST -> raft.election().soundedOut(from);
       case PRE_VOTE -> raft.election().supported(from, signal);
       default -> {
@@ -70,23 +124,13 @@ final class Dispatcher {
       if (!follow(from)) {
         return;
       }
-      ObjectMessage carrier = (ObjectMessage) message;
-      raft.answer(
-          from,
-          raft.impl()
-              .handleAppendEntriesRequest(
-                  carrier.getObject(),
-                  from,
-                  request.prev_log_index,
-                  request.prev_log_term,
-                  request.entry_term,
-                  request.leader_commit));
+      raft.handleUpRequest(message, header);
       if (raft.impl() instanceof GuardedFollower follower) {
         follower.applyCommitted(); // others wait for the answer, not for this
       }
       raft.recovery().heardLeaderCommit(request.leader_commit);
-    } else if (header instanceof AppendEntriesResponse response) {
-      raft.impl().handleAppendEntriesResponse(from, response.currTerm(), response.result);
+    } else if (header instanceof AppendEntriesResponse) {
+      raft.handleUpRequest(message, header);
     } else if (header instanceof RaftSignal signal) {
       switch (signal.kind) {
         case VOTE_REQUEST -> raft.election().requested(from, signal);

@@ -1,7 +1,5 @@
 package org.jgroups.protocols.raft;
 
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * log as leader. One vote a term makes one such coordinator, and so one leader, a term; the best
  * log of a majority has all that is committed.
  *
- * <p>Who coordinates: the first of the members in touch ({@link Membership}), in the order of their
+ * <p>Who coordinates: the first of the members in touch ({@link Contacts}), in the order of their
  * names; when nothing comes of it, the second one a second later, and so on: the first may be in
  * touch with fewer members, or have no space. Before it takes a new term, a coordinator sounds the
  * others out (Raft's PreVote, section 9.6 of Ongaro's dissertation): who hears a leader does not
@@ -59,7 +57,7 @@ final class Election {
   static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
   /** A leader that is silent for so long is replaced. */
-  static final long SILENCE_NANOS = Membership.SILENCE_NANOS;
+  static final long SILENCE_NANOS = Contacts.SILENCE_NANOS;
 
   /** Who has heard a leader within this time does not support another election. */
   static final long LOYALTY_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -69,14 +67,6 @@ final class Election {
 
   /** Who does not answer a sounding may have noticed a leader's end a little later: ask again. */
   private static final long ASK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
-  /**
-   * The more up-to-date log (section 5.4.1); of two that are equally so, the one that has space.
-   */
-  private static final Comparator<RaftSignal> BETTER =
-      Comparator.<RaftSignal>comparingLong(vote -> vote.logTerm)
-          .thenComparingLong(vote -> vote.index)
-          .thenComparingLong(vote -> vote.size);
 
   private static final int BACKOFF_MILLIS_MAX = 200;
 
@@ -94,8 +84,11 @@ final class Election {
   private long saidNanos;
   private List<String> abstainers = List.of();
 
-  /** Who would vote, and whether that vote would be an abstention. */
-  private final Map<Address, Boolean> supporters = new LinkedHashMap<>();
+  /** The target of a leadership transfer, who wins a tie in this round. */
+  private @Nullable Address preferred;
+
+  /** The pre-votes received. */
+  private final Map<Address, RaftSignal> supporters = new LinkedHashMap<>();
 
   /** Who was willing to vote when the round began: it is over when all of these have. */
   private Set<Address> awaited = Set.of();
@@ -122,16 +115,17 @@ final class Election {
 
   /** What an election lacks; null when it lacks nothing that this member knows of. */
   @Nullable String waitsFor() {
-    Set<String> missing = new TreeSet<>(raft.members());
-    for (Address member : raft.liveMembers()) {
-      missing.remove(raft.memberId(member));
+    if (raft.members().isEmpty()) {
+      return "waiting to be added to a cluster";
     }
+    Set<String> missing = new TreeSet<>(raft.members());
+    missing.removeAll(raft.contacts().inTouch().keySet());
     String names = String.join(", ", missing);
     if (missing.isEmpty()) {
       return null;
     }
     if (raft.recovery().isAbstaining()) {
-      return raft.last_appended == 0
+      return raft.last_appended == 0 && raft.configurations().latest().version() == 0
           ? "first start: waiting for all members, missing " + names
           : "this member's data was lost or is incomplete: waiting for a leader or all"
               + " members, missing "
@@ -142,14 +136,14 @@ final class Election {
               + " members, missing %s")
           .formatted(String.join(", ", abstainers), names);
     }
-    return raft.liveMembers().size() < raft.majority()
+    return liveVoters().size() < raft.majority()
         ? "waiting for a majority of %d members, missing %s".formatted(raft.majority(), names)
         : null;
   }
 
   /** Something changed, or time went by. */
   void consider(long now) {
-    List<Address> live = raft.liveMembers();
+    List<Address> live = liveVoters();
     Address leader = raft.leader();
     if (leader != null && isLost(leader, now)) {
       raft.setLeader(null);
@@ -181,7 +175,7 @@ final class Election {
 
   private boolean isLost(Address leader, long now) {
     if (raft.isLeader()) {
-      if (raft.liveMembers().size() >= raft.majority()) {
+      if (liveVoters().size() >= raft.majority()) {
         return false;
       }
       raft.getLog().warn("%s: stepping down because a majority is not responding", raft.raftId());
@@ -211,7 +205,7 @@ final class Election {
       backOff(now, pauseMillis());
       return;
     }
-    supporters.put(raft.getAddress(), raft.recovery().isAbstaining());
+    supporters.put(raft.getAddress(), ownVote(RaftSignal.Kind.PRE_VOTE));
     if (now - askAgainNanos >= 0) {
       askAgainNanos = now + ASK_AGAIN_NANOS;
       for (Address member : live) {
@@ -222,15 +216,21 @@ final class Election {
       }
     }
     supporters.keySet().retainAll(live);
-    abstainers = abstaining(supporters.entrySet().stream().filter(Map.Entry::getValue));
-    boolean all = supporters.size() == raft.members().size();
-    if (all || supporters.size() - abstainers.size() >= raft.majority()) {
-      startRound(live, now);
+    if (winner(supporters, live) != null) {
+      startRound(Set.copyOf(supporters.keySet()), null, now);
     }
   }
 
-  private List<String> abstaining(Stream<? extends Map.Entry<Address, ?>> voters) {
-    return voters.map(voter -> String.valueOf(raft.memberId(voter.getKey()))).toList();
+  private List<Address> liveVoters() {
+    return raft.contacts().liveVoters();
+  }
+
+  /**
+   * Steps down and holds an election without a pre-vote, in favor of a voter with the whole log.
+   */
+  void transferTo(String successor, long now) {
+    Address address = Objects.requireNonNull(raft.contacts().inTouch().get(successor));
+    startRound(Set.of(address), address, now);
   }
 
   /** Somebody would like to hold an election. Who hears a leader lets it go unanswered. */
@@ -239,30 +239,27 @@ final class Election {
         raft.isLeader()
             || (raft.leader() != null && raft.nanoTime() - raft.leaderHeardNanos() < LOYALTY_NANOS);
     if (!loyal) {
-      raft.send(
-          from,
-          null,
-          new RaftSignal(RaftSignal.Kind.PRE_VOTE, raft.currentTerm())
-              .flag(raft.recovery().isAbstaining()));
+      raft.send(from, null, ownVote(RaftSignal.Kind.PRE_VOTE));
     }
   }
 
   void supported(Address from, RaftSignal answer) {
     if (sounding && raft.liveMembers().contains(from)) {
-      supporters.put(from, answer.flag);
-      sound(raft.liveMembers(), raft.nanoTime());
+      supporters.put(from, answer);
+      sound(liveVoters(), raft.nanoTime());
     }
   }
 
-  private void startRound(List<Address> live, long now) {
-    Set<Address> asked = Set.copyOf(supporters.keySet());
+  private void startRound(Set<Address> asked, @Nullable Address successor, long now) {
+    List<Address> live = liveVoters();
     end();
+    preferred = successor;
     awaited = asked;
     long term = raft.createNewTerm();
     raft.votedFor(raft.getAddress());
     roundTerm = term;
     roundUntilNanos = now + ROUND_NANOS;
-    votes.put(raft.getAddress(), ownVote(term));
+    votes.put(raft.getAddress(), ownVote(RaftSignal.Kind.VOTE));
     for (Address member : live) {
       if (!member.equals(raft.getAddress())) {
         raft.send(member, null, new RaftSignal(RaftSignal.Kind.VOTE_REQUEST, term));
@@ -271,10 +268,10 @@ final class Election {
     decide(live, now);
   }
 
-  private RaftSignal ownVote(long term) {
-    return new RaftSignal(RaftSignal.Kind.VOTE, term)
+  private RaftSignal ownVote(RaftSignal.Kind kind) {
+    return new RaftSignal(kind, raft.currentTerm())
         .entry(raft.last_appended, raft.durableLog().termAt(raft.last_appended))
-        .part(0, raft.durableLog().isWritable() ? 1 : 0)
+        .part(raft.configurations().votersHash(), raft.durableLog().isWritable() ? 1 : 0)
         .flag(raft.recovery().isAbstaining());
   }
 
@@ -287,14 +284,14 @@ final class Election {
     if (voted == null) {
       raft.votedFor(from);
     }
-    raft.send(from, null, ownVote(request.currTerm()));
+    raft.send(from, null, ownVote(RaftSignal.Kind.VOTE));
     backOff(raft.nanoTime(), TimeUnit.NANOSECONDS.toMillis(ROUND_NANOS)); // let it come to an end
   }
 
   void voted(Address from, RaftSignal vote) {
     if (roundTerm != 0 && vote.currTerm() == roundTerm && raft.liveMembers().contains(from)) {
       votes.put(from, vote);
-      decide(raft.liveMembers(), raft.nanoTime());
+      decide(liveVoters(), raft.nanoTime());
     }
   }
 
@@ -311,7 +308,7 @@ final class Election {
     }
     // Votes that are older may be from former lives of members that have forgotten them.
     boolean tooLate = now - roundUntilNanos >= ROUND_NANOS;
-    Address elected = tooLate ? null : winner(live);
+    Address elected = tooLate ? null : winner(votes, live);
     long term = roundTerm;
     if (elected == null) {
       if (timeUp) {
@@ -331,28 +328,17 @@ final class Election {
   }
 
   /** The best log among the votes that count; null when they are too few. */
-  private @Nullable Address winner(List<Address> live) {
-    boolean allMembers = votes.size() == raft.members().size();
-    List<Address> counted = new ArrayList<>();
-    for (Address member : live) {
-      RaftSignal vote = votes.get(member);
-      if (vote != null && (allMembers || !vote.flag)) {
-        counted.add(member);
-      }
-    }
-    if (counted.size() < raft.majority()) {
-      abstainers = abstaining(votes.entrySet().stream().filter(vote -> vote.getValue().flag));
-      return null;
-    }
-    Address best = counted.get(0);
-    for (Address member : counted) {
-      RaftSignal a = votes.get(member);
-      RaftSignal b = votes.get(best);
-      if (a != null && b != null && BETTER.compare(a, b) > 0) {
-        best = member;
-      }
-    }
-    return best;
+  private @Nullable Address winner(Map<Address, RaftSignal> received, List<Address> live) {
+    Map<Address, RaftSignal> ordered = new LinkedHashMap<>();
+    Stream.concat(Stream.ofNullable(preferred), live.stream())
+        .filter(received::containsKey)
+        .forEach(voter -> ordered.put(voter, received.get(voter)));
+    abstainers =
+        ordered.entrySet().stream()
+            .filter(vote -> vote.getValue().flag)
+            .map(vote -> String.valueOf(raft.memberId(vote.getKey())))
+            .toList();
+    return Tally.winner(ordered, raft);
   }
 
   /** The outcome, in a term that has been adopted if it was newer. */
@@ -361,7 +347,8 @@ final class Election {
     if (leader == null || !raft.liveMembers().contains(leader)) {
       return;
     }
-    if (leader.equals(raft.getAddress()) && (!from.equals(raft.votedFor()) || raft.hasLed())) {
+    if (leader.equals(raft.getAddress())
+        && (!from.equals(raft.votedFor()) || raft.hasLed() || !liveVoters().contains(leader))) {
       return; // elected by our vote in this term, or not at all; and once
     }
     Address known = raft.leader();
@@ -383,6 +370,7 @@ final class Election {
   }
 
   private void end() {
+    preferred = null;
     sounding = false;
     supporters.clear();
     roundTerm = 0;

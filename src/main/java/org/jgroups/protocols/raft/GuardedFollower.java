@@ -65,7 +65,9 @@ final class GuardedFollower extends RaftImpl {
         }
         guarded.num_failed_append_requests_wrong_term++;
         return new AppendResult(
-            Result.FAIL_CONFLICTING_PREV_TERM, firstIndexOfTerm(mine, prevIndex), mine);
+            Result.FAIL_CONFLICTING_PREV_TERM,
+            getFirstIndexOfConflictingTerm(prevIndex, mine),
+            mine);
       }
     }
     if (prevIndex < commit && contradicts(log.termAt(prevIndex), prevTerm)) {
@@ -103,23 +105,13 @@ final class GuardedFollower extends RaftImpl {
         throw diverged(index, mine, theirs, leader);
       }
       if (index <= guarded.last_appended) {
-        log.deleteAllEntriesStartingFrom(index);
-        guarded.last_appended = log.lastAppended();
+        guarded.deleteAllLogEntriesStartingFrom(index);
+        guarded.configurations().logReplaced();
       }
       guarded.entries().append(received.subList(i, received.size()));
       guarded.num_successful_append_requests++;
       return;
     }
-  }
-
-  /** Where the leader looks next: it skips all entries of the conflicting term at once. */
-  private long firstIndexOfTerm(long term, long index) {
-    DurableLog log = guarded.durableLog();
-    long first = index;
-    while (first - 1 > guarded.commitIndex() && log.termAt(first - 1) == term) {
-      first--;
-    }
-    return first;
   }
 
   private static Diverged diverged(long index, long mine, long theirs, Address leader) {

@@ -6,10 +6,12 @@ import dev.muster.raft.log.DurableLog;
 import dev.muster.raft.log.SnapshotFile;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
 import org.jspecify.annotations.NullMarked;
@@ -48,8 +50,7 @@ final class GuardedLeader extends RaftImpl {
   @Override
   public void init() {
     membersChanged();
-    LogEntry noop = new LogEntry(term, new byte[0]).internal(true);
-    append(List.of(noop));
+    append(List.of(ConfigurationCommand.noop(term)));
   }
 
   @Override
@@ -59,7 +60,7 @@ final class GuardedLeader extends RaftImpl {
 
   /** Members come and go as new addresses: a returning one starts with nothing known. */
   void membersChanged() {
-    List<Address> live = guarded.liveMembers();
+    List<Address> live = guarded.contacts().live(guarded.configurations().latest()::contains);
     peers.values().stream().filter(p -> !live.contains(p.address)).forEach(Peer::endSnapshot);
     peers.keySet().retainAll(live);
     long now = guarded.nanoTime();
@@ -100,6 +101,29 @@ final class GuardedLeader extends RaftImpl {
   }
 
   /**
+   * Appends before sending, so that a member never receives its own removal. It could otherwise
+   * hold the best log while being unable to stand for election.
+   */
+  void appendConfiguration(LogEntry entry) {
+    guarded.entries().append(List.of(entry));
+    membersChanged();
+    peers.values().forEach(peer -> feed(peer, guarded.nanoTime()));
+  }
+
+  /** Returns the reachable members that have stored the log up to the index, including this one. */
+  Set<String> holders(long index) {
+    Set<String> names = new HashSet<>(Set.of(guarded.raftId()));
+    peers.values().stream()
+        .filter(peer -> peer.match >= index)
+        .forEach(peer -> names.add(peer.raftId));
+    return names;
+  }
+
+  private boolean isVoter(Peer peer) {
+    return guarded.configurations().latest().isVoter(peer.raftId);
+  }
+
+  /**
    * Fault 6 (section 5.4.2): an entry is committed when a majority holds it <em>and</em> it is of
    * this term; those before it are then committed too. This member's own log counts like any other:
    * what is in it has been forced.
@@ -109,7 +133,7 @@ final class GuardedLeader extends RaftImpl {
     match[0] = guarded.last_appended;
     int i = 1;
     for (Peer peer : peers.values()) {
-      if (i < match.length) {
+      if (isVoter(peer)) {
         match[i++] = peer.match;
       }
     }
@@ -308,7 +332,8 @@ final class GuardedLeader extends RaftImpl {
   boolean canLeave() {
     return guarded.commitIndex() == guarded.last_appended
         && (guarded.members().size() == 1
-            || peers.values().stream().anyMatch(peer -> peer.match == guarded.last_appended));
+            || peers.values().stream()
+                .anyMatch(peer -> isVoter(peer) && peer.match == guarded.last_appended));
   }
 
   List<RaftStatus.Peer> status(long now) {

@@ -6,13 +6,17 @@ import dev.muster.raft.RaftStatus;
 import dev.muster.raft.ReplicatedMachine;
 import dev.muster.raft.log.DurableLog;
 import dev.muster.raft.log.NoSpaceException;
+import dev.muster.raft.membership.Configuration;
+import dev.muster.raft.membership.MembershipChange;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jgroups.Address;
+import org.jgroups.BytesMessage;
 import org.jgroups.Header;
 import org.jgroups.Message;
 import org.jgroups.ObjectMessage;
@@ -25,15 +29,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * jgroups-raft's RAFT with its data path and its election replaced by guarded ones: everything that
  * touches the log, the term, the vote or a role happens on one thread (Raft's), in rounds: see
- * {@link RaftLoop}. What remains of the superclass is its place in the stack, its members and its
- * start and stop. This class holds the shared indexes and joins the parts:
+ * {@link RaftLoop}. {@code docs/raft.md} lists what the superclass still does. This class joins the
+ * parts:
  *
  * <ul>
  *   <li>{@link SingleThreadedRaft}, {@link Inbox}, {@link RaftLoop}, {@link Dispatcher}: what comes
  *       in, in which order it is done, and by whom;
  *   <li>{@link LogAndMachine}: entries are written, then applied;
  *   <li>{@link GuardedLeader} with a {@link Peer} for each follower, and {@link GuardedFollower};
- *   <li>{@link Membership}, {@link Election}, {@link Abstention}: who is there, leads and votes;
+ *   <li>{@link Contacts}, {@link Election}, {@link Abstention}: who is there, leads and votes;
+ *   <li>{@link Configurations}, {@link Reconfiguration}: the member list and its changes;
  *   <li>{@link Recovery}, {@link Snapshots}, {@link SnapshotSender}, {@link SnapshotReceiver};
  *   <li>{@link Reporter}: status and listener; {@link Background}: the threads beside Raft's.
  * </ul>
@@ -53,7 +58,9 @@ public class GuardedRaft extends SingleThreadedRaft {
     ClassConfigurator.addIfAbsent(RaftSignal.MAGIC_ID, RaftSignal.class);
   }
 
-  private final Membership membership = new Membership(this);
+  private final Contacts contacts = new Contacts(this);
+  private final Configurations configurations = new Configurations(this);
+  private final Reconfiguration reconfiguration = new Reconfiguration(this);
   private final Election election = new Election(this);
   private final LogAndMachine entries = new LogAndMachine(this, progress);
   private final Recovery recovery = new Recovery(this, progress);
@@ -68,7 +75,6 @@ public class GuardedRaft extends SingleThreadedRaft {
   private long tailBytes = Snapshots.TAIL_BYTES;
 
   private volatile boolean accepting = true;
-  private List<String> memberOrder = List.of();
 
   private long ledTerm;
   private long leaderHeardNanos;
@@ -78,7 +84,6 @@ public class GuardedRaft extends SingleThreadedRaft {
     setId(RAFT_ID); // ids go by exact class, and this one's messages are RAFT's
     impl = new GuardedFollower(this);
     maxLogCacheSize(0); // the log has its own, and is more than a Log
-    dynamic_view_changes = false;
   }
 
   /** What committed entries are applied to. Before the start. */
@@ -102,6 +107,16 @@ public class GuardedRaft extends SingleThreadedRaft {
   /** Whether this member votes. Before the start. */
   public GuardedRaft abstention(Abstention abstention) {
     recovery.abstention(abstention);
+    return this;
+  }
+
+  /**
+   * Sets the members. Call before the start.
+   *
+   * @param store durably stores each newly committed configuration, on the Raft thread
+   */
+  public GuardedRaft configuration(Configuration initial, Consumer<Configuration> store) {
+    configurations.init(initial, store);
     return this;
   }
 
@@ -131,10 +146,23 @@ public class GuardedRaft extends SingleThreadedRaft {
       throw new IllegalArgumentException(
           "An entry must be at most " + ENTRY_BYTES_MAX + " bytes, but has " + entry.length);
     }
-    if (!accepting || isHalted() || !isLeader() || currentTerm() != expectedTerm) {
+    if (!accepting
+        || reconfiguration.isTransferring()
+        || isHalted()
+        || !isLeader()
+        || currentTerm() != expectedTerm) {
       return false;
     }
     return offer(new LogEntry(expectedTerm, entry));
+  }
+
+  /**
+   * Executes a membership request if this member leads. The future completes on the Raft thread.
+   */
+  public CompletableFuture<Void> change(MembershipChange change) {
+    CompletableFuture<Void> result = new CompletableFuture<>();
+    post(() -> reconfiguration.begin(change, result));
+    return result;
   }
 
   /** What Raft's thread knew after its last round. Any thread, never blocks. */
@@ -212,14 +240,16 @@ public class GuardedRaft extends SingleThreadedRaft {
       throw new IllegalStateException(
           "The log, state machine and abstention must be set before starting.");
     }
-    if (!members().contains(raft_id)) {
-      throw new IllegalStateException(
-          "This node's id, '" + raft_id + "', must be one of the members " + members());
-    }
-    memberOrder = members().stream().sorted().toList();
+
     if (!recovery.isRecovered()) {
-      int place = memberOrder.indexOf(raft_id);
-      snapshots = new Snapshots(this, maxLogSize(), place, memberOrder.size(), tailBytes);
+      List<String> voters = configurations.latest().voters();
+      snapshots =
+          new Snapshots(
+              this,
+              maxLogSize(),
+              Math.max(0, voters.indexOf(raft_id)),
+              Math.max(1, voters.size()),
+              tailBytes);
     }
     background = new Background(this::fail, synchronous);
     loop.start();
@@ -256,7 +286,7 @@ public class GuardedRaft extends SingleThreadedRaft {
     } finally {
       log_impl = open;
     }
-    membership.disconnected();
+    contacts.disconnected();
   }
 
   @Override
@@ -272,10 +302,11 @@ public class GuardedRaft extends SingleThreadedRaft {
     }
   }
 
+  /** Fault 14: the superclass changes replication state on the thread that delivers the view. */
   @Override
   public void handleView(View newView) {
     view = newView;
-    post(() -> membership.viewChanged(newView));
+    post(() -> contacts.viewChanged(newView));
   }
 
   /** Roles are changed by Raft's thread only, through {@link #setLeader} and new terms. */
@@ -294,6 +325,30 @@ public class GuardedRaft extends SingleThreadedRaft {
     return this;
   }
 
+  /** Fault 13: {@link #addServer} and {@link #removeServer} go through the safety checks. */
+  @Override
+  protected CompletableFuture<byte[]> changeMembers(String name, InternalCommand.Type type) {
+    var kind =
+        type == InternalCommand.Type.addServer
+            ? MembershipChange.Kind.PROMOTE
+            : MembershipChange.Kind.REMOVE;
+    return change(new MembershipChange(kind, name)).thenApply(done -> new byte[0]);
+  }
+
+  /** Fault 5: a failure propagates instead of skipping the entry. */
+  @Override
+  protected long applyCommits(long toInclusive, boolean serializeResponse) {
+    entries.applyTo(toInclusive);
+    return commit_index;
+  }
+
+  /** Fault 11: only counts the bytes. The snapshot is written later, in the background. */
+  @Override
+  protected void snapshotIfNeeded(int bytesAdded) {
+    snapshots().appended(last_appended, bytesAdded);
+  }
+
+  /** Fault 11: writes the snapshot in the background. */
   @Override
   public CompletableFuture<Void> snapshotAsync() {
     return requestSnapshot().thenAccept(index -> {});
@@ -334,18 +389,21 @@ public class GuardedRaft extends SingleThreadedRaft {
     return election;
   }
 
-  Membership membership() {
-    return membership;
+  Contacts contacts() {
+    return contacts;
   }
 
-  /** See {@link Membership#live}. */
+  /** See {@link Contacts#live}. */
   List<Address> liveMembers() {
-    return membership.live();
+    return contacts.live();
   }
 
-  /** All members in an order that all agree on. */
-  List<String> memberOrder() {
-    return memberOrder;
+  Configurations configurations() {
+    return configurations;
+  }
+
+  Reconfiguration reconfiguration() {
+    return reconfiguration;
   }
 
   long leaderHeardNanos() {
@@ -368,7 +426,7 @@ public class GuardedRaft extends SingleThreadedRaft {
 
   /** The member id in an address; null for a stranger. */
   @Nullable String memberId(Address address) {
-    return membership.idOf(address);
+    return contacts.idOf(address);
   }
 
   void send(Address to, @Nullable LogEntries entries, Header header) {
@@ -379,8 +437,10 @@ public class GuardedRaft extends SingleThreadedRaft {
   void ping(Address to) {
     RaftSignal ping =
         new RaftSignal(RaftSignal.Kind.PING, currentTerm()).flag(recovery.isAbstaining());
+    Announcement announcement =
+        new Announcement(configurations.committed(), configurations.latest());
     down_prot.down(
-        new ObjectMessage(to, (Object) null)
+        new BytesMessage(to, announcement.encode())
             .putHeader(id, ping)
             .setFlag(Message.Flag.OOB, Message.Flag.NO_RELIABILITY, Message.Flag.NO_FC));
   }

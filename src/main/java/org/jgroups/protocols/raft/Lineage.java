@@ -44,6 +44,9 @@ public final class Lineage {
     if (ahead > 0 && hasNoEntries()) {
       raft.adoptTerm(header.currTerm());
       raft.recovery().forgetTerms();
+      if (raft.configurations().latest().version() > 0) {
+        raft.configurations().reset();
+      }
       return true;
     }
     // An abstaining member that is behind may be about to join this lineage.

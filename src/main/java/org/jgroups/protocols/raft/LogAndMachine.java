@@ -18,26 +18,28 @@ final class LogAndMachine {
   /** Writes and forces. */
   void append(List<LogEntry> entries) {
     LogEntries list = new LogEntries();
-    long bytes = 0;
-    for (LogEntry entry : entries) {
-      list.add(entry);
-      bytes += entry.length();
-    }
+    entries.forEach(list::add);
+    long index = raft.last_appended + 1;
     long expected = raft.last_appended + entries.size();
-    raft.last_appended = raft.log_impl.append(raft.last_appended + 1, list);
+    raft.append(index, list);
     if (raft.last_appended != expected) {
       throw new IllegalStateException(
           "The log ends at %d after an append up to %d".formatted(raft.last_appended, expected));
     }
-    raft.snapshots().appended(raft.last_appended, bytes);
+    for (LogEntry entry : entries) {
+      raft.configurations().appended(index++, entry);
+    }
   }
 
   /** Applies what has become committed, in order, once. */
   void commitTo(long index) {
-    long to = Math.min(index, raft.last_appended);
-    if (to <= raft.commit_index) {
-      return;
+    if (index > raft.commit_index) {
+      raft.commitLogTo(index, false);
     }
+  }
+
+  /** Called back by {@link RAFT#commitLogTo}, which then stores the commit index. */
+  void applyTo(long to) {
     while (raft.commit_index < to) {
       LogEntry entry = get(raft.commit_index + 1);
       if (!entry.internal()) {
@@ -47,7 +49,7 @@ final class LogAndMachine {
       raft.commit_index++;
       progress.incrementAndGet();
     }
-    raft.log_impl.commitIndex(raft.commit_index);
+    raft.configurations().committedTo(raft.commit_index);
   }
 
   LogEntry get(long index) {

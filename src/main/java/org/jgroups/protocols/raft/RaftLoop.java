@@ -82,6 +82,7 @@ final class RaftLoop {
   private void finish() {
     long now = raft.nanoTime();
     try {
+      raft.reconfiguration().advance(now);
       proposed.removeIf(entry -> entry.term() != raft.currentTerm()); // a new one may have begun
       if (raft.impl() instanceof GuardedLeader leader && !proposed.isEmpty()) {
         leader.append(List.copyOf(proposed));
@@ -102,7 +103,7 @@ final class RaftLoop {
       HandOver over = handOver;
       handOver = null;
       boolean done = over.isDone(raft.impl());
-      raft.membership().leave();
+      raft.contacts().leave();
       raft.setLeader(null);
       over.future().complete(done);
     }
@@ -113,7 +114,7 @@ final class RaftLoop {
   private void tick(long now) {
     reporter.tick();
     try {
-      raft.membership().tick(now);
+      raft.contacts().tick(now);
       raft.election().consider(now);
       raft.election().tick(now);
       if (raft.impl() instanceof GuardedLeader leader) {

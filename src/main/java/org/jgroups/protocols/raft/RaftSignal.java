@@ -31,7 +31,8 @@ public final class RaftSignal extends RaftHeader {
     VOTE_REQUEST(1),
     /**
      * A vote for the asker. {@code index}, {@code logTerm}: the voter's last entry. {@code flag}:
-     * abstains unless all voted. {@code size}: 0 if its disk is too full to lead, else 1.
+     * abstains unless all voted. {@code size}: 0 if its disk is too full to lead, else 1. {@code
+     * offset}: a hash of its voter list, or 0 from a version without membership changes.
      */
     VOTE(2),
     /** The election's outcome: {@code leader}. */
@@ -45,14 +46,15 @@ public final class RaftSignal extends RaftHeader {
     SNAPSHOT_ACK(5),
     /**
      * The sender is there. Its term is news only to who knows none; neither this signal nor the
-     * three below bring others to the sender's term. {@code flag}: it abstains.
+     * three below bring others to the sender's term. {@code flag}: it abstains. The payload is an
+     * {@link Announcement}.
      */
     PING(6),
     /** The sender is about to leave. */
     LEAVING(7),
     /** Would you vote, if I asked? */
     PRE_VOTE_REQUEST(8),
-    /** I would, knowing of no leader. {@code flag}: abstains unless all vote. */
+    /** I would, knowing of no leader. Has the fields of a vote. */
     PRE_VOTE(9);
 
     private final byte code;

@@ -3,9 +3,14 @@ package org.jgroups.protocols.raft;
 import dev.muster.raft.log.DurableLog;
 import dev.muster.raft.log.SnapshotFile;
 import dev.muster.raft.log.SnapshotSink;
+import dev.muster.raft.membership.Configuration;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -28,8 +33,8 @@ final class Recovery {
 
   private long caughtUpTerm;
 
-  /** Who has told this life of the member its term; and of these, who abstains too. */
-  private final Set<String> told = new HashSet<>();
+  /** The members that have reported their term since the start, with their latest configuration. */
+  private final Map<String, Configuration> told = new HashMap<>();
 
   private final Set<String> toldAbstaining = new HashSet<>();
   private boolean oriented;
@@ -60,18 +65,22 @@ final class Recovery {
       restore();
     }
     for (long i = raft.commit_index + 1; i <= raft.last_appended; i++) {
-      raft.snapshots().appended(i, raft.entries().get(i).length());
+      LogEntry entry = raft.entries().get(i);
+      raft.snapshots().appended(i, entry.length());
+      raft.configurations().appended(i, entry);
     }
     raft.entries().commitTo(stored);
     recovered = true;
+    raft.configurations().persist();
   }
 
   /** A complete snapshot of the leader's takes the place of log and machine. */
   void install(SnapshotSink received) {
     long index = received.index();
     raft.durableLog().installSnapshot(received);
-    restore();
     raft.last_appended = raft.durableLog().lastAppended();
+    restore();
+    raft.configurations().logReplaced();
     raft.durableLog().commitIndex(raft.commit_index);
     raft.num_snapshot_received++;
     raft.snapshots().installed();
@@ -81,7 +90,8 @@ final class Recovery {
   /** The machine gets the newest snapshot, and the commit index is the snapshot's. */
   private void restore() {
     SnapshotFile snapshot = raft.durableLog().snapshot().orElseThrow();
-    try (var in = new ProgressStream(snapshot.open(), progress)) {
+    try (var in = new BufferedInputStream(new ProgressStream(snapshot.open(), progress))) {
+      raft.configurations().adopt(SnapshotPrefix.read(in));
       raft.machine().restore(snapshot.index(), in);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -101,11 +111,11 @@ final class Recovery {
   }
 
   /** A member says in which term it is. What it says is younger than this member's former lives. */
-  void heardTerm(String member, long term, boolean abstains) {
+  void heardTerm(String member, long term, boolean abstains, Configuration theirs) {
     if (oriented || !isAbstaining()) {
       return;
     }
-    told.add(member);
+    told.put(member, theirs);
     if (abstains) {
       toldAbstaining.add(member);
     } else {
@@ -114,10 +124,20 @@ final class Recovery {
     if (term > raft.currentTerm()) {
       raft.adoptTerm(term);
     }
-    int members = raft.members().size();
+    Configuration committed = raft.configurations().committed();
     oriented =
-        told.size() == members - 1
-            || told.size() - toldAbstaining.size() > members - raft.majority();
+        hasHeardEnough(committed)
+            && told.values().stream()
+                .filter(pending -> pending.version() > committed.version())
+                .allMatch(this::hasHeardEnough);
+  }
+
+  /** A majority overlaps every majority of this configuration and of the next one. */
+  private boolean hasHeardEnough(Configuration configuration) {
+    return configuration.isQuorum(
+            told.keySet().stream().filter(member -> !toldAbstaining.contains(member)).toList())
+        || configuration.voters().stream()
+            .allMatch(voter -> told.containsKey(voter) || voter.equals(raft.raftId()));
   }
 
   /**
@@ -125,7 +145,7 @@ final class Recovery {
    * acknowledge entries, since their leader may have been replaced with its help.
    */
   boolean isDisoriented() {
-    return isAbstaining() && !oriented && raft.members().size() > 1;
+    return isAbstaining() && !oriented && !raft.members().equals(List.of(raft.raftId()));
   }
 
   /** Follower: see {@link Abstention} for when it knows all that it may have forgotten. */

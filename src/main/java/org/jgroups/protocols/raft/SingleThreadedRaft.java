@@ -83,6 +83,7 @@ abstract class SingleThreadedRaft extends RAFT {
     }
   }
 
+  /** Fault 14: the superclass blocks the transport thread when its queue is full. */
   @Override
   public @Nullable Object up(Message message) {
     RaftHeader header = message.getHeader(id);
@@ -121,11 +122,6 @@ abstract class SingleThreadedRaft extends RAFT {
   public CompletableFuture<byte[]> setAsync(
       byte[] buf, int offset, int length, boolean internal, Options options) {
     throw new UnsupportedOperationException("Use propose instead.");
-  }
-
-  @Override
-  protected CompletableFuture<byte[]> changeMembers(String name, InternalCommand.Type type) {
-    throw new UnsupportedOperationException("Dynamic membership changes are not supported.");
   }
 
   /** Has Raft's thread do something. */

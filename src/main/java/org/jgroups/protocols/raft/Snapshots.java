@@ -5,6 +5,7 @@ import dev.muster.raft.log.DurableLog;
 import dev.muster.raft.log.NoSpaceException;
 import dev.muster.raft.log.SnapshotFile;
 import dev.muster.raft.log.SnapshotSink;
+import dev.muster.raft.membership.Configuration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -100,11 +101,13 @@ final class Snapshots {
     running = future;
     long term = log.termAt(index);
     long atBytes = appendedBytes;
+    Configuration configuration = raft.configurations().committed();
     ReplicatedMachine.Picture picture = raft.machine().snapshot();
     raft.background()
         .snapshot(
             () -> {
               try (SnapshotSink sink = log.beginSnapshot(index, term)) {
+                SnapshotPrefix.write(configuration, sink);
                 picture.writeTo(sink);
                 sink.commit();
                 raft.post(() -> written(index, atBytes, future));

@@ -5,6 +5,7 @@ import dev.muster.raft.Journal;
 import dev.muster.raft.RaftListener;
 import dev.muster.raft.log.DurableLog;
 import dev.muster.raft.log.LogOptions;
+import dev.muster.raft.membership.Configuration;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jgroups.Address;
@@ -91,6 +93,27 @@ final class Lab extends Protocol implements AutoCloseable {
       LongSupplier clock,
       RaftListener listener)
       throws Exception {
+    return guarded(
+        log,
+        abstention,
+        address,
+        id,
+        Configuration.initial(members, name -> name + ":1"),
+        stored -> {},
+        clock,
+        listener);
+  }
+
+  static Lab guarded(
+      DurableLog log,
+      Abstention abstention,
+      Address address,
+      String id,
+      Configuration members,
+      Consumer<Configuration> store,
+      LongSupplier clock,
+      RaftListener listener)
+      throws Exception {
     GuardedRaft raft = new GuardedRaft();
     Lab lab = new Lab(raft, address);
     raft.machine(lab.journal).clock(clock).tailBytes(64).listener(listener).abstention(abstention);
@@ -99,7 +122,7 @@ final class Lab extends Protocol implements AutoCloseable {
           lab.halts.add(reason);
           lab.causes.add(cause);
         });
-    raft.raftId(id).members(members).log(log);
+    raft.configuration(members, store).raftId(id).log(log);
     raft.maxLogSize(64 << 20);
     raft.init();
     raft.start();

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.raft.Journal;
 import dev.muster.raft.log.DurableLog;
+import dev.muster.raft.membership.Configuration;
+import dev.muster.raft.membership.MembershipChange;
+import dev.muster.raft.membership.MembershipChange.Kind;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,20 +37,30 @@ final class Simulation implements AutoCloseable {
   private final int[] group; // members of one group hear each other; -1: down
   private final List<Message> inFlight = new ArrayList<>();
   private final List<Address> order = new ArrayList<>();
+  private final Map<String, Configuration> stored = new HashMap<>();
+  private final Configuration founders;
   private long now;
   private long viewId;
   private int proposals;
-  private int wiped = -1;
 
   /** What must hold over the whole run. */
   private final Map<Long, Address> leaderOfTerm = new HashMap<>();
 
   private final TreeMap<Long, String> committed = new TreeMap<>();
 
+  private final TreeMap<Long, Configuration> configurations = new TreeMap<>();
+
   Simulation(long seed, Path directory, int members) throws Exception {
+    this(seed, directory, members, members);
+  }
+
+  /** Starts nodes of which only the first ones found the cluster. The others wait to be added. */
+  Simulation(long seed, Path directory, int members, int founding) throws Exception {
     this.random = new Random(seed);
     this.directory = directory;
     this.ids = IntStream.range(0, members).mapToObj(i -> "m" + i).toList();
+    this.founders = Configuration.initial(ids.subList(0, founding), name -> name + ":1");
+    configurations.put(0L, founders);
     this.labs = new Lab[members];
     this.group = new int[members];
     Arrays.fill(group, -1);
@@ -62,7 +75,20 @@ final class Simulation implements AutoCloseable {
     Abstention abstention = Abstention.in(home, home.resolve("log"));
     DurableLog log = Lab.log(home.resolve("log"));
     Address address = Lab.address(ids.get(i));
-    labs[i] = Lab.guarded(log, abstention, address, ids.get(i), ids, () -> now, (l, t) -> {});
+    String id = ids.get(i);
+    boolean founds = founders.contains(id) && (founders.voters().size() > 1 || labs[i] == null);
+    Configuration members =
+        stored.computeIfAbsent(id, empty -> founds ? founders : Configuration.NONE);
+    labs[i] =
+        Lab.guarded(
+            log,
+            abstention,
+            address,
+            id,
+            members,
+            next -> stored.put(id, next),
+            () -> now,
+            (l, t) -> {});
     labs[i].discovered = () -> order.stream().collect(Collectors.toMap(a -> a, a -> "host"));
     group[i] = 0;
     order.add(address);
@@ -160,7 +186,7 @@ final class Simulation implements AutoCloseable {
   }
 
   /** The network fails before anybody notices: the leader's log gets a tail that nobody has. */
-  private void cutOffTheLeader() {
+  void cutOffTheLeader() {
     for (int i = 0; i < labs.length; i++) {
       if (group[i] >= 0 && labs[i].raft.isLeader()) {
         Arrays.setAll(group, g -> group[g] < 0 ? -1 : 0);
@@ -241,16 +267,59 @@ final class Simulation implements AutoCloseable {
     int i = random.nextInt(labs.length);
     boolean healthy =
         Arrays.stream(group).allMatch(g -> g >= 0)
-            && Arrays.stream(labs).noneMatch(lab -> lab.guarded().status().abstaining());
-    if (healthy && (wiped < 0 || !labs[wiped].guarded().status().abstaining())) {
-      crash(i);
-      try (Stream<Path> files = Files.walk(directory.resolve(ids.get(i)))) {
-        files.map(Path::toFile).sorted((a, b) -> b.compareTo(a)).forEach(File::delete);
-      }
-      start(i);
-      wiped = i;
-      views();
+            && members()
+                .allMatch(
+                    lab -> !lab.guarded().status().abstaining() && lab.raft.members().size() >= 3);
+    if (healthy) {
+      erase(i);
     }
+  }
+
+  private void erase(int i) throws Exception {
+    crash(i);
+    try (Stream<Path> files = Files.walk(directory.resolve(ids.get(i)))) {
+      files.map(Path::toFile).sorted((a, b) -> b.compareTo(a)).forEach(File::delete);
+    }
+    stored.remove(ids.get(i));
+    start(i);
+    views();
+  }
+
+  /** Asks every node that believes it leads for a random change. Removed nodes run until erased. */
+  void reconfigure() throws Exception {
+    for (Lab leader : leaders()) {
+      int i = random.nextInt(labs.length);
+      String id = ids.get(i);
+      Configuration current = leader.guarded().configurations().latest();
+      if (current.contains(id)) {
+        Kind kind = random.nextBoolean() ? Kind.TRANSFER : Kind.REMOVE;
+        leader
+            .guarded()
+            .change(new MembershipChange(current.isVoter(id) ? kind : Kind.PROMOTE, id));
+      } else if (group[i] >= 0
+          && !configuration().contains(id)
+          && labs[i].raft.lastAppended() > 0) {
+        erase(i);
+      } else {
+        leader.guarded().change(new MembershipChange(Kind.ADD_LEARNER, id, id + ":1"));
+      }
+    }
+    collect();
+  }
+
+  List<Lab> leaders() {
+    return Arrays.stream(labs)
+        .filter(lab -> groupOf(lab.getAddress()) >= 0 && lab.raft.isLeader())
+        .toList();
+  }
+
+  /** Returns the newest configuration that any node has committed. */
+  Configuration configuration() {
+    return configurations.lastEntry().getValue();
+  }
+
+  Stream<Lab> members() {
+    return Arrays.stream(labs).filter(lab -> configuration().contains(lab.raft.raftId()));
   }
 
   void propose(String text) {
@@ -313,6 +382,11 @@ final class Simulation implements AutoCloseable {
             leaderOfTerm.keySet().stream().allMatch(term -> term <= lab.raft.currentTerm());
         assertTrue(!newest || lab.raft.lastAppended() >= last, "a leader lacks what is committed");
       }
+      Configuration own = lab.guarded().configurations().committed();
+      assertEquals(
+          configurations.computeIfAbsent(own.version(), version -> own),
+          own,
+          "members committed different configurations");
       long before = 0;
       for (Journal.Line line : lab.journal.last(CHECKED)) {
         assertTrue(line.index() > before, "applied out of order or twice");
@@ -324,7 +398,7 @@ final class Simulation implements AutoCloseable {
   }
 
   boolean everybodyApplied(String text) {
-    return Arrays.stream(labs)
+    return members()
         .allMatch(
             lab -> lab.journal.last(CHECKED).stream().anyMatch(line -> line.text().equals(text)));
   }

@@ -2,11 +2,14 @@ package org.jgroups.protocols.raft;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.raft.Journal;
+import dev.muster.raft.membership.Configuration;
 import java.nio.file.Path;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -54,6 +57,60 @@ class SimulationTest {
         assertEquals(first.lines().subList(0, shared), run.journal(i).lines().subList(0, shared));
       }
       assertTrue(run.applied() > 5, "a run in which little happens shows little: " + run);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void membersAgreeWhileTheMembershipChanges(long seed) throws Exception {
+    try (Simulation run = new Simulation(seed, directory, 5, seed % 2 == 0 ? 1 : 3)) {
+      run.bootstrap();
+      for (int i = 0; run.configuration().version() < 12; i++) {
+        assertTrue(i < 100 * STEPS, () -> "too few changes succeeded: " + run);
+        if (i % 15 == 0) {
+          run.reconfigure();
+        }
+        run.step();
+        run.check();
+      }
+      run.heal();
+      for (int i = 0; !run.everybodyApplied("last"); i++) {
+        assertTrue(i < 40_000, () -> "a healed cluster must commit: " + run);
+        if (i % 100 == 0) {
+          run.propose("last");
+        }
+        run.deliver();
+        run.check();
+      }
+      int shared = run.members().mapToInt(lab -> lab.journal.size()).min().orElseThrow();
+      assertEquals(
+          1, run.members().map(lab -> lab.journal.lines().subList(0, shared)).distinct().count());
+    }
+  }
+
+  /** The control: removing two voters in one step allows two disjoint majorities. */
+  @Test
+  void theCheckerDetectsAnUnsafeChange() throws Exception {
+    try (Simulation run = new Simulation(1, directory, 3)) {
+      run.bootstrap();
+      GuardedRaft leader = run.leaders().get(0).guarded();
+      Configuration alone = Configuration.decode("version=1 VOTER:" + leader.raftId() + "@h:1");
+      ((GuardedLeader) leader.impl())
+          .appendConfiguration(
+              ConfigurationCommand.entry(leader.currentTerm(), "m0", run.configuration(), alone));
+      run.cutOffTheLeader();
+      AssertionError violation =
+          assertThrows(
+              AssertionError.class,
+              () -> {
+                for (int i = 0; i < STEPS; i++) {
+                  run.propose("split " + i);
+                  run.deliver();
+                  run.check();
+                }
+              });
+      assertTrue(
+          violation.getMessage().contains("a leader lacks what is committed"), violation::toString);
     }
   }
 

@@ -1,5 +1,7 @@
 package org.jgroups.protocols.raft;
 
+import dev.muster.raft.membership.Configuration;
+import dev.muster.raft.membership.MemberHealth;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -8,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.View;
@@ -30,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * late messages included, is void.
  */
 @NullMarked
-final class Membership {
+final class Contacts {
   /** Who was not heard for so long is not in touch; several pings may be lost. */
   static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -75,6 +79,8 @@ final class Membership {
     long pingedNanos;
     boolean left;
     boolean warned;
+    boolean abstaining;
+    boolean announced;
 
     Contact(Address address, long now) {
       this.address = address;
@@ -87,7 +93,7 @@ final class Membership {
     }
   }
 
-  Membership(GuardedRaft raft) {
+  Contacts(GuardedRaft raft) {
     this.raft = raft;
   }
 
@@ -96,7 +102,50 @@ final class Membership {
     return live;
   }
 
-  /** The same by their ids. */
+  /** Returns the reachable members whose names match. */
+  List<Address> live(Predicate<String> filter) {
+    return inTouch.entrySet().stream()
+        .filter(member -> filter.test(member.getKey()))
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  List<Address> liveVoters() {
+    return live(raft.configurations().latest()::isVoter);
+  }
+
+  /** Records what a member's ping says about it. */
+  void pinged(String member, boolean abstaining, boolean announced) {
+    Contact contact = contacts.get(member);
+    if (contact != null) {
+      contact.abstaining = abstaining;
+      contact.announced = announced;
+    }
+  }
+
+  /** Returns whether this process of the member has sent an {@link Announcement}. */
+  boolean hasAnnounced(Address address, String member) {
+    Contact contact = contacts.get(member);
+    return contact != null && contact.announced && contact.address.equals(address);
+  }
+
+  /** Combines the members that are up to date with what their pings say. */
+  MemberHealth health(Set<String> upToDate) {
+    Set<String> healthy = new TreeSet<>(upToDate);
+    Set<String> outdated = new TreeSet<>();
+    contacts.forEach(
+        (member, contact) -> {
+          if (contact.abstaining) {
+            healthy.remove(member);
+          }
+          if (!contact.announced && inTouch.containsKey(member)) {
+            outdated.add(member);
+          }
+        });
+    return new MemberHealth(raft.raftId(), inTouch.keySet(), healthy, outdated);
+  }
+
+  /** Returns the reachable members by name. */
   Map<String, Address> inTouch() {
     return inTouch;
   }
@@ -104,7 +153,7 @@ final class Membership {
   /** The member id in an address; null for a stranger. */
   @Nullable String idOf(Address address) {
     String member = Utils.extractRaftId(address);
-    return member != null && raft.members().contains(member) ? member : null;
+    return member != null && raft.configurations().isMember(member) ? member : null;
   }
 
   /**
@@ -223,7 +272,7 @@ final class Membership {
         raft.ping(contact.address);
       }
     }
-    if (live.size() < raft.members().size()) {
+    if (!inTouch.keySet().containsAll(raft.configurations().latest().members().keySet())) {
       for (Address address : discovered()) {
         raft.ping(address);
       }
@@ -252,21 +301,23 @@ final class Membership {
   }
 
   private void refresh(long now) {
-    Map<String, Address> next = new LinkedHashMap<>();
-    for (String member : raft.memberOrder()) {
-      Contact contact = contacts.get(member);
-      if (member.equals(raft.raftId())) {
-        if (joined) {
-          next.put(member, raft.getAddress());
-        }
-      } else if (contact != null && contact.heardWithin(SILENCE_NANOS, now)) {
-        next.put(member, contact.address);
-      }
+    contacts.keySet().removeIf(member -> !raft.configurations().isMember(member));
+    Map<String, Address> next = new TreeMap<>();
+    if (joined) {
+      next.put(raft.raftId(), raft.getAddress());
     }
+    contacts.forEach(
+        (member, contact) -> {
+          if (contact.heardWithin(SILENCE_NANOS, now)) {
+            next.put(member, contact.address);
+          }
+        });
     if (next.equals(inTouch)) {
       return;
     }
-    boolean gathered = live.size() < raft.majority() && next.size() >= raft.majority();
+    Configuration configuration = raft.configurations().latest();
+    boolean gathered =
+        !configuration.isQuorum(inTouch.keySet()) && configuration.isQuorum(next.keySet());
     inTouch = Collections.unmodifiableMap(next);
     live = List.copyOf(next.values());
     if (gathered) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who is in touch, whatever the views say; and what an election makes of it. */
-class MembershipTest {
+class ContactsTest {
   private static final List<String> MEMBERS = List.of("a", "b", "c");
   private final Address a = Lab.address("a");
   private final Address b = Lab.address("b");

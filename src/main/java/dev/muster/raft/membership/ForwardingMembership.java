@@ -1,0 +1,216 @@
+package dev.muster.raft.membership;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.muster.access.Role;
+import dev.muster.ledger.ClusterMembership;
+import dev.muster.ledger.Ledger;
+import dev.muster.ledger.MembershipException;
+import dev.muster.ledger.MembershipException.Reason;
+import dev.muster.ledger.Peers;
+import dev.muster.ledger.UnansweredException;
+import dev.muster.ledger.UnavailableException;
+import dev.muster.ledger.UnavailableException.Outcome;
+import dev.muster.raft.membership.MembershipChange.Kind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Forwards membership requests to the leader, and serves them when this node leads.
+ *
+ * <p>A request is {@code LIST} or {@code kind name argument}. A response is {@code OK text}, {@code
+ * REJECTED reason message} or {@code UNAVAILABLE outcome message}.
+ */
+public final class ForwardingMembership implements ClusterMembership {
+  private static final String LIST = "LIST";
+  private static final Duration LIST_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration RETRY_FOR = Duration.ofSeconds(5);
+  private static final long RETRY_PAUSE_MILLIS = 50;
+
+  private final Ledger ledger;
+  private final Peers peers;
+  private final Supplier<List<Member>> localView;
+  private final Function<MembershipChange, CompletableFuture<Void>> raft;
+
+  /**
+   * Starts serving other nodes' requests.
+   *
+   * @param raft executes a change if this node is the leader
+   */
+  public ForwardingMembership(
+      Ledger ledger,
+      Peers peers,
+      Supplier<List<Member>> localView,
+      Function<MembershipChange, CompletableFuture<Void>> raft) {
+    this.ledger = ledger;
+    this.peers = peers;
+    this.localView = localView;
+    this.raft = raft;
+    peers.onQuestion(
+        Peers.Topic.MEMBERSHIP,
+        request -> serve(new String(request, UTF_8)).thenApply(text -> text.getBytes(UTF_8)));
+  }
+
+  @Override
+  public CompletableFuture<List<Member>> members() {
+    return askLeader(LIST, LIST_TIMEOUT)
+        .thenApply(text -> text.lines().map(ForwardingMembership::decodeMember).toList())
+        .exceptionally(noLeader -> localView.get());
+  }
+
+  @Override
+  public CompletableFuture<Void> add(String name, String address, Role role) {
+    return switch (role) {
+      case LEARNER -> submit(Kind.ADD_LEARNER, name, address);
+      case REPLICA -> submit(Kind.ADD_REPLICA, name, address);
+      case VOTER ->
+          CompletableFuture.failedFuture(
+              new MembershipException(
+                  Reason.INVALID, "Add the member as a learner, then promote it."));
+    };
+  }
+
+  @Override
+  public CompletableFuture<Void> promote(String name) {
+    return submit(Kind.PROMOTE, name, "");
+  }
+
+  @Override
+  public CompletableFuture<Void> remove(String name) {
+    return submit(Kind.REMOVE, name, "");
+  }
+
+  @Override
+  public CompletableFuture<Void> replace(String voter, String learner) {
+    return submit(Kind.PROMOTE_REPLACEMENT, learner, voter).thenCompose(promoted -> remove(voter));
+  }
+
+  @Override
+  public CompletableFuture<String> transferLeadership(@Nullable String target) {
+    String name = Objects.requireNonNullElse(target, "");
+    return submit(Kind.TRANSFER, name, "")
+        .thenCompose(steppedDown -> ledger.fresh())
+        .thenApply(
+            committedByNewLeader -> {
+              String leader = ledger.status().leader();
+              if (leader == null || !(name.isEmpty() || name.equals(leader))) {
+                throw ChangeFailures.outcomeUnknown();
+              }
+              return leader;
+            });
+  }
+
+  private CompletableFuture<Void> submit(Kind kind, String name, String argument) {
+    try {
+      return submit(
+          new MembershipChange(kind, name, argument), System.nanoTime() + RETRY_FOR.toNanos());
+    } catch (MembershipException invalid) {
+      return CompletableFuture.failedFuture(invalid);
+    }
+  }
+
+  /** Retries while the change is known not to have been applied, as during an election. */
+  private CompletableFuture<Void> submit(MembershipChange change, long deadlineNanos) {
+    return askLeader(
+            String.join(" ", change.kind().name(), change.name(), change.argument()),
+            CHANGE_TIMEOUT)
+        .thenAccept(done -> {})
+        .exceptionallyComposeAsync(
+            failure ->
+                unwrap(failure) instanceof UnavailableException unavailable
+                        && unavailable.outcome() == Outcome.NOT_DONE
+                        && System.nanoTime() - deadlineNanos < 0
+                    ? submit(change, deadlineNanos)
+                    : CompletableFuture.failedFuture(failure),
+            CompletableFuture.delayedExecutor(RETRY_PAUSE_MILLIS, TimeUnit.MILLISECONDS));
+  }
+
+  private CompletableFuture<String> askLeader(String request, Duration timeout) {
+    String leader = ledger.status().leader();
+    if (leader == null || !peers.up().contains(leader)) {
+      return CompletableFuture.failedFuture(ChangeFailures.notApplied());
+    }
+    return peers
+        .ask(leader, Peers.Topic.MEMBERSHIP, request.getBytes(UTF_8), timeout)
+        .exceptionally(
+            failure -> {
+              if (unwrap(failure) instanceof UnansweredException unanswered
+                  && unanswered.reason() == UnansweredException.Reason.NOT_UNDERSTOOD) {
+                throw new MembershipException(
+                    Reason.UNSUPPORTED_VERSION,
+                    "Upgrade " + leader + " before changing the membership.");
+              }
+              throw ChangeFailures.outcomeUnknown();
+            })
+        .thenApply(response -> decodeResponse(new String(response, UTF_8)));
+  }
+
+  private CompletableFuture<String> serve(String request) {
+    if (request.equals(LIST)) {
+      return CompletableFuture.completedFuture(
+          localView.get().stream()
+              .map(ForwardingMembership::encodeMember)
+              .collect(Collectors.joining("\n", "OK ", "")));
+    }
+    String[] words = request.split(" ", -1);
+    return raft.apply(new MembershipChange(Kind.valueOf(words[0]), words[1], words[2]))
+        .handle((done, failure) -> failure == null ? "OK " : encodeFailure(unwrap(failure)));
+  }
+
+  private static String encodeFailure(Throwable failure) {
+    if (failure instanceof MembershipException rejected) {
+      return "REJECTED " + rejected.reason() + " " + rejected.getMessage();
+    }
+    if (failure instanceof UnavailableException unavailable) {
+      return "UNAVAILABLE " + unavailable.outcome() + " " + unavailable.getMessage();
+    }
+    throw new CompletionException(failure);
+  }
+
+  private static String decodeResponse(String response) {
+    String[] words = response.split(" ", 3);
+    return switch (words[0]) {
+      case "OK" -> response.substring("OK ".length());
+      case "REJECTED" -> throw new MembershipException(Reason.valueOf(words[1]), words[2]);
+      case "UNAVAILABLE" -> throw new UnavailableException(Outcome.valueOf(words[1]), words[2]);
+      default -> throw ChangeFailures.outcomeUnknown();
+    };
+  }
+
+  private static String encodeMember(Member member) {
+    return "%s %s %s %b %b %s"
+        .formatted(
+            member.name(),
+            Objects.toString(member.address(), ""),
+            member.role(),
+            member.leader(),
+            member.reachable(),
+            Objects.toString(member.lag(), ""));
+  }
+
+  private static Member decodeMember(String line) {
+    String[] words = line.split(" ", -1);
+    return new Member(
+        words[0],
+        words[1].isEmpty() ? null : words[1],
+        Role.valueOf(words[2]),
+        Boolean.parseBoolean(words[3]),
+        Boolean.parseBoolean(words[4]),
+        words[5].isEmpty() ? null : Long.valueOf(words[5]));
+  }
+
+  private static Throwable unwrap(Throwable failure) {
+    return failure instanceof CompletionException && failure.getCause() != null
+        ? failure.getCause()
+        : failure;
+  }
+}
