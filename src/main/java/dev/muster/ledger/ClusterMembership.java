@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
  * change is safe to retry.
  *
  * <p>A new node starts with an empty data directory, {@code muster.cluster.join=true} and a {@code
- * muster.cluster.members} that lists itself and at least one running member. It never forms a
- * cluster of its own, and may start before or after {@link #add}. A single node has no cluster
- * port: to grow, restart it once on its data with the same two settings. After the first change,
- * the stored membership overrides the configured list, which then only supplies this node's address
- * and further addresses to contact.
+ * muster.cluster.members} that lists itself and the current members (one is enough, but joining is
+ * slower). It never forms a cluster of its own, and may start before or after {@link #add}. A
+ * single node has no cluster port: to grow, restart it once on its data with the same two settings.
+ * After the first change, the stored membership overrides the configured list, which then only
+ * supplies this node's address and further addresses to contact.
  */
 public interface ClusterMembership {
 

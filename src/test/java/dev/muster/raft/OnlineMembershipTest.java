@@ -78,7 +78,7 @@ class OnlineMembershipTest {
     join("n4", "n3");
     crashLeaderDuring(() -> api().promote("n4"));
     for (String name : List.of("n5", "n6")) {
-      join(name, "n4");
+      join(name, "n1", "n2", "n3", "n4");
       retry(() -> api().add(name, address(name), Role.LEARNER));
     }
     retry(() -> api().promote("n5"));
@@ -213,8 +213,8 @@ class OnlineMembershipTest {
     return "127.0.0.1:" + ports.computeIfAbsent(name, free -> Ports.free());
   }
 
-  private RaftLedger join(String name, String seed) throws Exception {
-    List<String> names = Stream.of(name, seed).distinct().toList();
+  private RaftLedger join(String name, String... seeds) throws Exception {
+    List<String> names = Stream.concat(Stream.of(name), Stream.of(seeds)).distinct().toList();
     List<String> hosts = names.stream().map(this::address).toList();
     return start(
         new RaftConfig(
