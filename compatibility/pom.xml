@@ -13,6 +13,7 @@
 
   <modules>
     <module>muster</module>
+    <module>spring</module>
     <module>openapi</module>
     <module>consul</module>
     <module>kafka</module>

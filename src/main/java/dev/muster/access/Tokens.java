@@ -81,13 +81,32 @@ public final class Tokens {
     if (node == null || !secret.isOf(node.attributes().getOrDefault(DIGEST, ""))) {
       throw invalid();
     }
-    Token token = Token.of(secret.name(), node);
+    return use(secret.name(), node);
+  }
+
+  /**
+   * Returns a token for a caller that has already proved its right to it in another way.
+   *
+   * @throws AccessException if the token does not exist or has expired
+   */
+  public Token assume(String name) {
+    Node node = ledger.local().tree().find(PATH.child(name));
+    if (node == null) {
+      throw new AccessException(
+          AccessException.Reason.INVALID_TOKEN,
+          "These credentials need the token '" + name + "', which does not exist.");
+    }
+    return use(name, node);
+  }
+
+  private Token use(String name, Node node) {
+    Token token = Token.of(name, node);
     long now = clock.getAsLong();
     if (token.isExpired(now)) {
       throw new AccessException(
           AccessException.Reason.INVALID_TOKEN, "The token '" + token.name() + "' has expired.");
     }
-    uses.note(path, node, now);
+    uses.note(PATH.child(name), node, now);
     return token;
   }
 

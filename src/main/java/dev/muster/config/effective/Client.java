@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Selects an effective configuration.
@@ -14,6 +15,7 @@ import java.util.regex.Pattern;
  * @param labels the client's labels, which select variants
  * @param items additional layers below the application's; a name that ends in {@code ?} is optional
  * @param extensions the file extensions of the application's layers, lowest first
+ * @param sharedApps other applications whose files apply below this one's, lowest first
  */
 public record Client(
     String namespace,
@@ -21,7 +23,8 @@ public record Client(
     List<String> profiles,
     SortedMap<String, String> labels,
     List<String> items,
-    List<String> extensions) {
+    List<String> extensions,
+    List<String> sharedApps) {
   /** The extensions a layer may have, in their default order. */
   public static final List<String> EXTENSIONS =
       List.of("conf", "json", "toml", "yaml", "yml", "properties");
@@ -37,6 +40,22 @@ public record Client(
     labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
     items = List.copyOf(items);
     extensions = List.copyOf(extensions);
+    sharedApps = List.copyOf(sharedApps);
+  }
+
+  public Client(
+      String namespace,
+      String app,
+      List<String> profiles,
+      SortedMap<String, String> labels,
+      List<String> items,
+      List<String> extensions) {
+    this(namespace, app, profiles, labels, items, extensions, List.of());
+  }
+
+  /** Returns the shared applications followed by this one. */
+  public List<String> apps() {
+    return Stream.concat(sharedApps.stream(), Stream.of(app)).toList();
   }
 
   /** Returns a client with the default layers and no labels. */
@@ -46,7 +65,7 @@ public record Client(
   }
 
   Client withLabels(SortedMap<String, String> other) {
-    return new Client(namespace, app, profiles, other, items, extensions);
+    return new Client(namespace, app, profiles, other, items, extensions, sharedApps);
   }
 
   /** Returns whether the name follows {@link #PROFILE_RULE}. */

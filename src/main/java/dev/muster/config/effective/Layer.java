@@ -6,6 +6,7 @@ import java.util.Map;
 /**
  * An item, or one document or profile section of it, as part of a configuration.
  *
+ * @param section its position among the item's documents and profile sections, active or not
  * @param revision of the item, or of the rollout's content
  * @param why it applies, such as {@code defaults} or {@code profile prod}
  * @param prefixRank the position of its {@code %profile} prefix among the active profiles, or -1
@@ -13,6 +14,7 @@ import java.util.Map;
  */
 public record Layer(
     String item,
+    int section,
     long revision,
     String contentType,
     String why,

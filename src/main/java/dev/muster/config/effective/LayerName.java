@@ -27,11 +27,14 @@ record LayerName(String folder, String base) {
     return name.extensions(Client.EXTENSIONS).contains(item.substring(dot + 1)) ? name : null;
   }
 
-  /** Returns the names of an application's layers without a profile, lowest first. */
-  static List<LayerName> of(String app) {
+  /** Returns the names of the applications' layers without a profile, lowest first. */
+  static List<LayerName> of(List<String> apps) {
     List<String> bases =
-        app.contains("/") || app.equals(DEFAULTS) ? List.of(DEFAULTS) : List.of(DEFAULTS, app);
-    return Stream.of("", app)
+        Stream.concat(Stream.of(DEFAULTS), apps.stream())
+            .filter(base -> !base.contains("/"))
+            .distinct()
+            .toList();
+    return Stream.concat(Stream.of(""), apps.stream())
         .flatMap(folder -> bases.stream().map(base -> new LayerName(folder, base)))
         .toList();
   }

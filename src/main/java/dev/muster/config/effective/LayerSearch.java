@@ -69,7 +69,7 @@ final class LayerSearch {
     dependOn(namespace == null ? 0 : namespace.stat().modifiedRevision());
     boolean optedIn = namespace != null && Namespaces.hasAppNamedLayers(namespace);
     List<Include> requested = client.items().stream().map(item -> Include.parse(item, 0)).toList();
-    List<LayerName> names = LayerName.of(client.app());
+    List<LayerName> names = LayerName.of(client.apps());
 
     requested.forEach(item -> include(item, "requested"));
     for (LayerName name : names) {
@@ -169,7 +169,8 @@ final class LayerSearch {
       return;
     }
     checkNotCircular(item);
-    List<Section> sections = activeSections(item, parse(item, node));
+    ParsedItem parsed = parse(item, node);
+    List<Section> sections = activeSections(item, parsed);
     // A canary is a layer even if none of it applies, so that the client can report on it.
     for (Section section :
         sections.isEmpty() && node != published ? List.of(Section.EMPTY) : sections) {
@@ -183,6 +184,7 @@ final class LayerSearch {
       layers.add(
           new Layer(
               item,
+              parsed.indexOf(section),
               node.stat().modifiedRevision(),
               content.type(),
               condition.isEmpty() ? why : condition,

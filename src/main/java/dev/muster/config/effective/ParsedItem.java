@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,5 +75,13 @@ record ParsedItem(List<Section> sections, @Nullable Problem fault, Extent extent
   /** Visits the properties of all sections with their effective keys. */
   void forEach(BiConsumer<String, Property> action) {
     sections.forEach(section -> section.properties().forEach(action));
+  }
+
+  /** Returns the position of one of this item's sections, or 0 for a placeholder. */
+  int indexOf(Section section) {
+    return IntStream.range(0, sections.size())
+        .filter(i -> sections.get(i) == section)
+        .findFirst()
+        .orElse(0);
   }
 }

@@ -6,6 +6,7 @@ import dev.muster.format.Property;
 import dev.muster.format.Property.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,17 @@ final class References {
 
   References(Function<String, @Nullable Definition> merged) {
     this.merged = merged;
+  }
+
+  /** Resolves the references in a text that is not itself a property. */
+  String interpolate(String text) {
+    Template template = Template.of(new Property("", text, Kind.STRING, 0, 0));
+    if (template == null) {
+      return text;
+    }
+    StringBuilder out = new StringBuilder();
+    write(template, out, new HashSet<>(), new HashSet<>());
+    return out.toString();
   }
 
   /** What a property says that is there. */

@@ -1,5 +1,6 @@
 package dev.muster.config.transfer;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -7,12 +8,14 @@ import java.util.TreeSet;
  * What Apollo's portal exports: files {@code {appId}+{cluster}+{namespace}}, with the extension
  * {@code .properties} where the namespace names no format of its own, in {@code
  * {owner}/{appId}/{env}/} or, of one application, in {@code {appId}/{env}/}; and files of metadata,
- * which are skipped. The item is {@code {appId}/{namespace}}, or {@code
- * {appId}/{cluster}/{namespace}} for another cluster than {@code default}: so Apollo's namespace
- * {@code application} is the application's own configuration here, too.
+ * of which only the definitions of public namespaces are imported. The item is {@code
+ * {appId}/{namespace}}, or {@code {appId}/{cluster}/{namespace}} for another cluster than {@code
+ * default}: so Apollo's namespace {@code application} is the application's own configuration here,
+ * too.
  */
 final class ApolloArchive {
   private static final String METADATA = ".metadata";
+  private static final String DEFINITION = ".appnamespace" + METADATA;
   private static final String MANIFEST = "export.manifest.json";
 
   private ApolloArchive() {}
@@ -38,7 +41,7 @@ final class ApolloArchive {
     return path.equals(MANIFEST)
         || path.endsWith("/app" + METADATA)
         || path.endsWith(".cluster" + METADATA)
-        || path.endsWith(".appnamespace" + METADATA);
+        || path.endsWith(DEFINITION);
   }
 
   static Bundle read(Archive archive, String environment) {
@@ -63,7 +66,14 @@ final class ApolloArchive {
         (path, content) -> {
           String[] parts = nameParts(path);
           String itsEnvironment = environment(path);
-          if (isMetadata(path)) {
+          if (path.endsWith(DEFINITION) && parts.length == 2 && isPublic(bundle, path, content)) {
+            String file = ApolloNames.file(parts[1].replace(DEFINITION, ""));
+            bundle.add(
+                path,
+                ApolloNames.owner(file),
+                "text/plain",
+                parts[0].getBytes(StandardCharsets.UTF_8));
+          } else if (isMetadata(path)) {
             bundle.skip(path, "is Apollo metadata");
           } else if (parts.length != 3 || (itsEnvironment.isEmpty() && path.contains("/"))) {
             bundle.refuse(
@@ -86,8 +96,7 @@ final class ApolloArchive {
   }
 
   private static void add(Bundle.Builder bundle, String path, String[] parts, byte[] content) {
-    String cluster = parts[1].equals("default") ? "" : parts[1] + '/';
-    String name = parts[0] + '/' + cluster + parts[2];
+    String name = parts[0] + '/' + ApolloNames.inCluster(parts[1], parts[2]);
     byte[] text;
     try {
       text = ApolloItems.text(path, content);
@@ -96,5 +105,24 @@ final class ApolloArchive {
       return;
     }
     bundle.add(path, name, ContentTypes.of(name, text), text);
+  }
+
+  private static boolean isPublic(Bundle.Builder bundle, String path, byte[] definition) {
+    boolean[] isPublic = {false};
+    try {
+      JsonStream.read(
+          path,
+          definition,
+          json -> {
+            if (json.isObject()) {
+              json.members(
+                  (name, value) -> isPublic[0] |= name.equals("isPublic") && value.isTrue());
+            }
+          });
+    } catch (TransferException malformed) {
+      bundle.warn(path + " is not valid JSON, so its namespace stays private.");
+      return false;
+    }
+    return isPublic[0];
   }
 }

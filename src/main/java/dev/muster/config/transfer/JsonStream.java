@@ -78,6 +78,10 @@ final class JsonStream {
     return parser.hasToken(JsonToken.VALUE_STRING) ? parser.getText() : null;
   }
 
+  boolean isTrue() {
+    return parser.hasToken(JsonToken.VALUE_TRUE);
+  }
+
   boolean isNull() {
     return parser.hasToken(JsonToken.VALUE_NULL);
   }

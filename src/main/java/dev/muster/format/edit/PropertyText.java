@@ -80,6 +80,16 @@ public final class PropertyText {
 
   /** Nested as far as the keys allow; a key with a value and keys below it keeps those dotted. */
   public static byte[] yaml(SortedMap<String, Property> properties) {
+    String text = properties.isEmpty() ? "{}\n" : Emitter.yaml(nest(properties), "", "\n");
+    return text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Nests like {@link #yaml}. Numbers must be in JSON's syntax. */
+  public static byte[] nestedJson(SortedMap<String, Property> properties) {
+    return Emitter.json(nest(properties)).getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static Mapping nest(SortedMap<String, Property> properties) {
     Branch root = new Branch();
     properties.forEach(
         (key, property) -> {
@@ -89,8 +99,7 @@ public final class PropertyText {
           }
           at.value = property;
         });
-    String text = properties.isEmpty() ? "{}\n" : Emitter.yaml(root.mapping(), "", "\n");
-    return text.getBytes(StandardCharsets.UTF_8);
+    return root.mapping();
   }
 
   /** A key of more steps than can be read again is one name. */

@@ -4,6 +4,7 @@ import dev.muster.service.Call;
 import dev.muster.service.Caller;
 import dev.muster.service.Policy;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.vertx.core.net.HostAndPort;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -40,5 +41,26 @@ public final class HttpCalls {
   static String peer(RoutingContext context) {
     var remote = context.request().remoteAddress();
     return remote == null ? "" : String.valueOf(remote.hostAddress());
+  }
+
+  /** Returns the scheme and authority that the client used, which may be a trusted proxy's. */
+  public static String origin(RoutingContext context) {
+    Forwarding forwarding = Forwarding.of(context);
+    String host = forwarding == null ? null : forwarding.host();
+    HostAndPort direct = context.request().authority();
+    if (host == null) {
+      host =
+          direct == null
+              ? context.request().localAddress().toString()
+              : direct.host() + (direct.port() < 0 ? "" : ":" + direct.port());
+    }
+    return Forwarding.clientView(context).request().scheme() + "://" + host;
+  }
+
+  /** Returns the raw path that the client used, including a prefix that a trusted proxy removed. */
+  public static String originalPath(RoutingContext context) {
+    Forwarding forwarding = Forwarding.of(context);
+    String path = context.request().path();
+    return forwarding == null ? path : forwarding.prefix() + path.substring(1);
   }
 }

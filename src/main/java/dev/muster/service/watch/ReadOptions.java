@@ -14,6 +14,7 @@ import java.util.List;
 public record ReadOptions(
     boolean linearizable, long minRevision, List<Long> known, Duration timeout) {
   public static final ReadOptions LOCAL = new ReadOptions(false, 0, List.of(), Duration.ZERO);
+  public static final ReadOptions LINEARIZABLE = new ReadOptions(true, 0, List.of(), Duration.ZERO);
 
   /** Makes the read conditional. It never returns a state older than the known versions. */
   public ReadOptions waitingFor(List<Long> versions, Duration wait) {

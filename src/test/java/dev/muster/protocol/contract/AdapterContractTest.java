@@ -39,7 +39,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The policy that every protocol adapter must apply. Fixtures are set up through the REST API. */
@@ -60,6 +59,18 @@ class AdapterContractTest {
 
   static Stream<Protocol> config() {
     return Stream.of(Protocol.values()).filter(each -> each.has(Capability.CONFIG));
+  }
+
+  static Stream<Protocol> watching() {
+    return config().filter(each -> each != Protocol.SPRING);
+  }
+
+  static Stream<Protocol> writing() {
+    return config().filter(each -> !each.onlyReadsConfig());
+  }
+
+  static Stream<Protocol> discovery() {
+    return Stream.of(Protocol.values()).filter(each -> !each.onlyReadsConfig());
   }
 
   static Stream<Protocol> routing() {
@@ -92,17 +103,22 @@ class AdapterContractTest {
   @ParameterizedTest
   @MethodSource("config")
   void deniesMissingAndInvalidTokens(Protocol protocol) throws Exception {
-    assertRejected(Reason.DENIED, () -> connect(protocol, null, "app").read(ITEM));
-    assertRejected(Reason.DENIED, () -> connect(protocol, "invalid", "app").read(ITEM));
-    assertEquals("v1", client(protocol, "read").read(ITEM));
+    assertRejected(Reason.DENIED, () -> connect(protocol, null, "app").read(protocol.item(ITEM)));
+    assertRejected(
+        Reason.DENIED, () -> connect(protocol, "invalid", "app").read(protocol.item(ITEM)));
+    assertEquals("v1", client(protocol, "read").read(protocol.item(ITEM)));
   }
 
   @ParameterizedTest
   @MethodSource("config")
   void deniesAndAuditsRequestsWithoutPermission(Protocol protocol) throws Exception {
     ProtocolClient client = client(protocol, "lock");
-    assertRejected(Reason.DENIED, () -> client.read(ITEM));
-    assertRejected(Reason.DENIED, () -> client.read("absent"));
+    assertRejected(Reason.DENIED, () -> client.read(protocol.item(ITEM)));
+    assertRejected(Reason.DENIED, () -> client.read(protocol.item("absent")));
+    if (protocol.onlyReadsConfig()) {
+      assertDenialsAudited("lock", 2);
+      return;
+    }
     assertRejected(Reason.DENIED, () -> client.write(ITEM, "v2"));
     assertRejected(Reason.DENIED, () -> client.describe("cart", "a"));
     assertDenialsAudited("lock", 4);
@@ -112,31 +128,31 @@ class AdapterContractTest {
   @MethodSource("config")
   void roleChangesApplyToConnectedClients(Protocol protocol) throws Exception {
     ProtocolClient client = client(protocol, "read");
-    assertEquals("v1", client.read(ITEM));
+    assertEquals("v1", client.read(protocol.item(ITEM)));
     putRole(name("read"), "lock");
-    assertRejected(Reason.DENIED, () -> client.read(ITEM));
+    assertRejected(Reason.DENIED, () -> client.read(protocol.item(ITEM)));
   }
 
   @ParameterizedTest
-  @MethodSource("config")
+  @MethodSource("watching")
   void revocationEndsReadsAndWatches(Protocol protocol) throws Exception {
     ProtocolClient client = client(protocol, "read");
-    var changed = client.watch(ITEM);
+    var changed = client.watch(protocol.item(ITEM));
     admin("DELETE", "/access/tokens/" + name("read"), "");
     publish("v2");
-    assertRejected(Reason.DENIED, () -> client.read(ITEM));
+    assertRejected(Reason.DENIED, () -> client.read(protocol.item(ITEM)));
     assertFalse(changed.get());
   }
 
   @ParameterizedTest
-  @MethodSource("config")
+  @MethodSource("watching")
   void wakesWatchersOnChange(Protocol protocol) throws Exception {
     ProtocolClient client = client(protocol, "read");
-    var changed = client.watch(ITEM);
+    var changed = client.watch(protocol.item(ITEM));
     assertFalse(changed.isDone());
     publish("v2");
     assertTrue(changed.get());
-    assertEquals("v2", client.read(ITEM));
+    assertEquals("v2", client.read(protocol.item(ITEM)));
   }
 
   @ParameterizedTest
@@ -146,7 +162,7 @@ class AdapterContractTest {
     Executable burst =
         () -> {
           for (int i = 0; i < 100; i++) {
-            assertEquals("v1", client.read(ITEM));
+            assertEquals("v1", client.read(protocol.item(ITEM)));
           }
         };
     long original =
@@ -166,27 +182,28 @@ class AdapterContractTest {
   @ParameterizedTest
   @MethodSource("config")
   void returnsSecretsOnlyAsPlaintextAndWithReveal(Protocol protocol) throws Exception {
-    admin("PUT", base + "/configs/key.txt?secret=true", "hunter2");
-    assertRejected(Reason.DENIED, () -> client(protocol, "read").read("key.txt"));
+    admin("PUT", base + "/configs/" + protocol.item("key.txt") + "?secret=true", "hunter2");
+    assertRejected(Reason.DENIED, () -> client(protocol, "read").read(protocol.item("key.txt")));
     assertDenialsAudited("read", 1);
     ProtocolClient privileged = client(protocol, "read", "reveal");
     if (protocol.has(Capability.REVEAL)) {
-      assertEquals("hunter2", privileged.read("key.txt"));
+      assertEquals("hunter2", privileged.read(protocol.item("key.txt")));
     } else {
-      assertRejected(Reason.DENIED, () -> privileged.read("key.txt"));
+      assertRejected(Reason.DENIED, () -> privileged.read(protocol.item("key.txt")));
     }
   }
 
   @ParameterizedTest
   @MethodSource("config")
   void servesAndTracksCanariesOnlyForSelectedClients(Protocol protocol) throws Exception {
-    admin("PUT", base + "/rollouts/" + ITEM + "?clients=canary", "v2");
+    admin("PUT", base + "/rollouts/" + protocol.item(ITEM) + "?clients=canary", "v2");
     String token = token("read");
     boolean selects = protocol.has(Capability.ROLLOUTS);
-    assertEquals("v1", connect(protocol, token, "stable").read(ITEM));
-    assertEquals(selects ? "v2" : "v1", connect(protocol, token, "canary").read(ITEM));
+    assertEquals("v1", connect(protocol, token, "stable").read(protocol.item(ITEM)));
+    assertEquals(
+        selects ? "v2" : "v1", connect(protocol, token, "canary").read(protocol.item(ITEM)));
     if (selects) {
-      String path = base + "/reports/" + ITEM;
+      String path = base + "/reports/" + protocol.item(ITEM);
       Await.until(
           "both deliveries are recorded", () -> admin("GET", path, "").getInt("clients") == 2);
       JsonPath page = admin("GET", path, "");
@@ -198,13 +215,13 @@ class AdapterContractTest {
   }
 
   @ParameterizedTest
-  @MethodSource("config")
+  @MethodSource("writing")
   void cannotBypassReview(Protocol protocol) throws Exception {
     assertBlocksWrites(protocol, Map.of("approvals", 1));
   }
 
   @ParameterizedTest
-  @MethodSource("config")
+  @MethodSource("writing")
   void cannotBypassAFreeze(Protocol protocol) throws Exception {
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     var freeze =
@@ -226,7 +243,7 @@ class AdapterContractTest {
     }
     admin("PUT", base, rule);
     assertRejected(publishes ? Reason.CONFLICT : Reason.DENIED, () -> client.write(ITEM, "v3"));
-    assertEquals(publishes ? "v2" : "v1", client.read(ITEM));
+    assertEquals(publishes ? "v2" : "v1", client.read(protocol.item(ITEM)));
   }
 
   @ParameterizedTest
@@ -261,7 +278,7 @@ class AdapterContractTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("discovery")
   void hidesHealthCheckHeadersFromReaders(Protocol protocol) throws Exception {
     String instance = base + "/services/cart/instances/a";
     var check =
@@ -328,7 +345,10 @@ class AdapterContractTest {
   }
 
   private void publish(String content) {
-    admin("PUT", base + "/configs/" + ITEM, content);
+    Stream.of(Protocol.values())
+        .map(protocol -> protocol.item(ITEM))
+        .distinct()
+        .forEach(item -> admin("PUT", base + "/configs/" + item, content));
   }
 
   private void limitReads(long perSecond) {

@@ -17,6 +17,10 @@ abstract class HttpProtocolClient implements ProtocolClient {
     this.login = login;
   }
 
+  String root() {
+    return Http.API;
+  }
+
   abstract String itemPath(String item);
 
   @Override
@@ -26,24 +30,26 @@ abstract class HttpProtocolClient implements ProtocolClient {
 
   @Override
   public void write(String item, String content) {
-    checked(Http.later("PUT", Http.API + itemPath(item), content, headers()).join());
+    checked(Http.later("PUT", root() + itemPath(item), content, headers()).join());
   }
 
   @Override
   public CompletableFuture<Boolean> watch(String item) {
     String etag = get(itemPath(item)).headers().firstValue("ETag").orElseThrow();
+    return poll(itemPath(item), "If-None-Match", etag, "Prefer", "wait=50");
+  }
+
+  CompletableFuture<Boolean> poll(String path, String... extraHeaders) {
     WaitingCalls waiting = Arc.container().instance(WaitingCalls.class).get();
     Http.await("earlier polls have ended", () -> waiting.count() == 0);
-    var poll =
-        Http.getLater(
-            Http.API + itemPath(item), headers("If-None-Match", etag, "Prefer", "wait=50"));
+    var poll = Http.getLater(root() + path, headers(extraHeaders));
     Http.await("the poll waits", () -> waiting.count() == 1);
     return poll.thenApply(
         response -> response.statusCode() != 401 && checked(response).statusCode() == 200);
   }
 
   HttpResponse<String> get(String path) {
-    return checked(Http.getLater(Http.API + path, headers()).join());
+    return checked(Http.getLater(root() + path, headers()).join());
   }
 
   private String[] headers(String... extra) {

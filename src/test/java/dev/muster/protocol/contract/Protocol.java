@@ -1,9 +1,12 @@
 package dev.muster.protocol.contract;
 
 import java.io.IOException;
+import java.util.EnumSet;
 
 /** The adapters under contract. To add one, implement {@link ProtocolClient} and list it here. */
 enum Protocol {
+  SPRING,
+  APOLLO,
   REST,
   TREE,
   ZOOKEEPER,
@@ -23,6 +26,10 @@ enum Protocol {
 
   boolean has(Capability capability) {
     return switch (this) {
+      case SPRING, APOLLO ->
+          EnumSet.of(
+                  Capability.CONFIG, Capability.REVEAL, Capability.ROLLOUTS, Capability.RATE_LIMIT)
+              .contains(capability);
       case REST -> true;
       case TREE -> capability == Capability.CONFIG || capability == Capability.RATE_LIMIT;
       case ZOOKEEPER -> capability == Capability.CONFIG || capability == Capability.ROUTING;
@@ -32,10 +39,22 @@ enum Protocol {
 
   ProtocolClient connect(ProtocolClient.Login login) throws IOException {
     return switch (this) {
+      case SPRING -> new SpringClient(login);
+      case APOLLO -> new ApolloClient(login);
       case REST -> new RestClient(login);
       case TREE -> new TreeClient(login);
       case ZOOKEEPER -> new ZooKeeperClient(login);
       case DNS -> new DnsClient(login);
     };
+  }
+
+  /** Returns whether the protocol has no requests for writes or for services. */
+  boolean onlyReadsConfig() {
+    return this == SPRING || this == APOLLO;
+  }
+
+  /** Returns the item for a file. Apollo can address only those in an application's folder. */
+  String item(String file) {
+    return this == APOLLO ? "cart/" + file : file;
   }
 }

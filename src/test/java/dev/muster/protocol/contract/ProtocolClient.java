@@ -44,7 +44,9 @@ interface ProtocolClient extends AutoCloseable {
   }
 
   /** Returns everything that the protocol discloses about an instance. */
-  String describe(String service, String id) throws Exception;
+  default String describe(String service, String id) throws Exception {
+    throw new UnsupportedOperationException();
+  }
 
   @Override
   default void close() {}

@@ -6,11 +6,14 @@ import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.Query;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
+import dev.muster.service.Caller;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
+import dev.muster.subscriber.ClientIdentity;
 import io.smallrye.mutiny.Uni;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -120,6 +123,24 @@ public final class Exchange {
         .perform(Action.BROWSE)
         .run(() -> Uni.createFrom().item(Versioned.of(result)))
         .map(Versioned::get);
+  }
+
+  public boolean isHead() {
+    return context.request().method().equals(HttpMethod.HEAD);
+  }
+
+  /**
+   * Names the client {@code app@host} and labels it with its {@code app} and the non-empty labels,
+   * for rollouts and delivery tracking. Muster's own headers take precedence.
+   */
+  public void identify(String app, String host, Map<String, String> labels) {
+    Caller caller = call().caller();
+    Map<String, String> all = new HashMap<>(labels);
+    all.values().removeIf(String::isEmpty);
+    all.put("app", app);
+    all.putAll(caller.labels());
+    String name = Objects.requireNonNullElse(caller.clientId(), app.replace('/', '.') + "@" + host);
+    call().fromClient(ClientIdentity.isName(name) ? name : null, all);
   }
 
   Routes.Route route() {

@@ -4,6 +4,7 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
 import dev.muster.config.InvalidMetadataException;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.protocol.http.CachingRenderer;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.ResponseCache;
 import dev.muster.protocol.rest.binding.Accepts;

@@ -5,6 +5,7 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.BodyBudget;
+import dev.muster.protocol.http.CachingRenderer;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.ResponseCache;

@@ -36,7 +36,7 @@ public record AppQuery(Client client, boolean resolve, boolean partial) {
     client
         .labels()
         .forEach((name, value) -> key.append('\n').append(name).append('=').append(value));
-    key.append('\n').append(client.items()).append(client.extensions());
+    key.append('\n').append(client.items()).append(client.extensions()).append(client.sharedApps());
     return key.append('\n').append(resolve).toString();
   }
 }

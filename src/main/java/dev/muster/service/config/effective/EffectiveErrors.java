@@ -10,7 +10,11 @@ final class EffectiveErrors {
   private EffectiveErrors() {}
 
   static ServiceException of(EffectiveException failure, State state) {
-    ServiceException problem = new ServiceException(code(failure), failure.detail()).at(state);
+    return of(failure).at(state);
+  }
+
+  static ServiceException of(EffectiveException failure) {
+    ServiceException problem = new ServiceException(code(failure), failure.detail());
     failure.facts().forEach(problem::with);
     return problem;
   }

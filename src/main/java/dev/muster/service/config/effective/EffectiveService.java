@@ -2,6 +2,7 @@ package dev.muster.service.config.effective;
 
 import dev.muster.config.Outcome;
 import dev.muster.config.effective.Applications;
+import dev.muster.config.effective.Client;
 import dev.muster.config.effective.Effective;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.EffectiveDiff;
@@ -88,6 +89,21 @@ public class EffectiveService {
                         call, options, WatchPoint.subtree(NamespaceNodes.configs(namespace)), poll)
                     .onTermination()
                     .invoke((result, failure, cancelled) -> poll.end(result)));
+  }
+
+  /** Fills the references in a text from the caller's configuration. Records no deliveries. */
+  public Uni<String> interpolate(Call call, Client client, String text) {
+    Renderer<Effective, Effective> unchanged = (key, merged) -> merged.get();
+    return resolve(
+            call,
+            new AppQuery(client, false, false),
+            true,
+            ReadOptions.LOCAL,
+            new Tracking("", false),
+            unchanged)
+        .flatMap(result -> Workers.run(true, () -> result.get().configuration().interpolate(text)))
+        .onFailure(EffectiveException.class)
+        .transform(EffectiveErrors::of);
   }
 
   public Uni<Versioned<ApplicationList>> applications(

@@ -1,7 +1,5 @@
-package dev.muster.protocol.rest.config;
+package dev.muster.protocol.http;
 
-import dev.muster.protocol.http.Json;
-import dev.muster.protocol.http.ResponseCache;
 import dev.muster.service.config.Renderer;
 import dev.muster.service.config.Renderer.CacheKey;
 import java.util.function.Function;
@@ -15,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record CachingRenderer<T>(ResponseCache cache, String format, Function<T, byte[]> encoder)
     implements Renderer<T, byte[]> {
-  static <T> CachingRenderer<T> json(ResponseCache cache) {
+  public static <T> CachingRenderer<T> json(ResponseCache cache) {
     return new CachingRenderer<>(cache, "JSON", Json::encode);
   }
 

@@ -1,0 +1,135 @@
+package dev.muster.cluster;
+
+import dev.muster.cluster.MusterClient.Answer;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Three nodes that require tokens, and an administrator's access to them. */
+final class SecuredCluster implements AutoCloseable {
+  static final Duration TIMEOUT = Duration.ofMinutes(1);
+  static final MusterClient HTTP = new MusterClient(TIMEOUT);
+  static final String NAMESPACE = "/namespaces/default";
+
+  private final MusterCluster cluster;
+  private String adminToken;
+
+  /** Starts the nodes without waiting for them. */
+  SecuredCluster(Path data) {
+    cluster = new MusterCluster(3, data, Path.of("target", "muster"));
+    for (MusterProcess node : cluster.nodes()) {
+      node.set("muster.access.tokens-on-loopback", "true")
+          .set("muster.access.trusted-proxies", "127.0.0.1")
+          .set("muster.secrets.keys", "test:" + Base64.getEncoder().encodeToString(new byte[32]))
+          .set("muster.apollo.advertised-urls", urls(""))
+          .start();
+    }
+  }
+
+  void awaitReady() {
+    cluster.start();
+    Await.until(
+        TIMEOUT,
+        () -> "a valid admin token",
+        () -> {
+          for (MusterProcess node : cluster.nodes()) {
+            Path file = node.data().resolve("admin-token");
+            if (Files.exists(file)) {
+              adminToken = Files.readString(file).strip();
+            }
+          }
+          return adminToken != null && get("/api/v1/access/me", adminToken).status() == 200;
+        });
+  }
+
+  URI uri() {
+    return running().get(0);
+  }
+
+  String urls(String path) {
+    return cluster.uris().stream()
+        .map(uri -> uri.resolve(path).toString())
+        .collect(Collectors.joining(","));
+  }
+
+  Answer get(String path, String token) throws IOException {
+    return HTTP.get(uri(), path, "Authorization", "Bearer " + token);
+  }
+
+  void publish(String item, String content) throws IOException {
+    admin("PUT", NAMESPACE + "/configs/" + item, content);
+  }
+
+  String createToken(String name, String role) throws IOException {
+    return admin(
+            "POST", "/access/tokens", "{\"name\":\"%s\",\"roles\":[\"%s\"]}".formatted(name, role))
+        .json()
+        .path("token")
+        .asText();
+  }
+
+  /** Creates a role that reads the items and secrets at or below a path. */
+  void createRole(String name, String path) throws IOException {
+    admin(
+        "PUT",
+        "/access/roles/" + name,
+        "{\"grants\":[{\"verbs\":[\"read\",\"reveal\"],\"on\":\"%s\"}]}".formatted(path));
+  }
+
+  /** Sends a write, and returns once every running node has applied it. */
+  Answer admin(String method, String path, String body) throws IOException {
+    Answer answer =
+        HTTP.send(
+                uri(),
+                method,
+                "/api/v1" + path,
+                body,
+                "Authorization",
+                "Bearer " + adminToken,
+                "Content-Type",
+                body.startsWith("{") ? "application/json" : "text/plain")
+            .expect(200, 201);
+    awaitQuorum();
+    return answer;
+  }
+
+  void killLeader() throws IOException {
+    awaitQuorum();
+    String leader = get("/api/v1/cluster", adminToken).json().path("leader").asText();
+    cluster.nodes().stream()
+        .filter(node -> node.name().equals(leader))
+        .findFirst()
+        .orElseThrow()
+        .kill();
+  }
+
+  void awaitQuorum() {
+    for (URI node : running()) {
+      Await.until(
+          TIMEOUT,
+          () -> "a linearizable read on " + node,
+          () ->
+              HTTP.get(
+                          node,
+                          "/api/v1/namespaces?consistency=linearizable",
+                          "Authorization",
+                          "Bearer " + adminToken)
+                      .status()
+                  == 200);
+    }
+  }
+
+  private List<URI> running() {
+    return cluster.nodes().stream().filter(MusterProcess::isAlive).map(MusterProcess::uri).toList();
+  }
+
+  @Override
+  public void close() {
+    cluster.close();
+  }
+}

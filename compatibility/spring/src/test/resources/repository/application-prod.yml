@@ -1,0 +1,2 @@
+shop.limit: 50
+shop.host: prod

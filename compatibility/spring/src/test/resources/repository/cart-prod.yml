@@ -1,0 +1,1 @@
+shop.limit: 10

@@ -1,0 +1,2 @@
+shop.limit: 70
+db.pool: 4

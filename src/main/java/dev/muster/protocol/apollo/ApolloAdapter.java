@@ -1,0 +1,207 @@
+package dev.muster.protocol.apollo;
+
+import dev.muster.access.Admittance;
+import dev.muster.access.Identity;
+import dev.muster.config.transfer.ApolloNames;
+import dev.muster.core.Bytes;
+import dev.muster.format.Format;
+import dev.muster.protocol.http.HttpCalls;
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.protocol.http.adapter.HttpAdapter;
+import dev.muster.protocol.http.adapter.Routes;
+import dev.muster.protocol.http.adapter.SpringBootErrors;
+import dev.muster.service.Action;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Workers;
+import dev.muster.service.access.SigningKeyService;
+import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.fallback.FallbackService;
+import dev.muster.service.config.fallback.FallbackService.Watch;
+import dev.muster.service.watch.ReadOptions;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Serves configuration items to Apollo clients. */
+@Singleton
+public class ApolloAdapter extends HttpAdapter {
+  private static final String NAMESPACE = "{app}/{cluster}/{namespace}";
+  private static final String META = "services/config";
+  private static final Duration POLL_TIMEOUT = Duration.ofSeconds(60);
+
+  private final ApolloConfig config;
+  private final FallbackService items;
+  private final SigningKeyService keys;
+  private final Admittance admittance;
+
+  ApolloAdapter(
+      ApolloConfig config,
+      Support support,
+      FallbackService items,
+      SigningKeyService keys,
+      Admittance admittance) {
+    super("apollo", "/apollo/", config, support);
+    this.config = config;
+    this.items = items;
+    this.keys = keys;
+    this.admittance = admittance;
+    routes
+        .get("configs/" + NAMESPACE, Action.READ, this::configs)
+        .get(
+            "configfiles/" + NAMESPACE,
+            Action.READ,
+            file(release -> text(Format.TEXT, release.asProperties())))
+        .get(
+            "configfiles/json/" + NAMESPACE,
+            Action.READ,
+            file(release -> json(release.configurations())))
+        .get("configfiles/raw/" + NAMESPACE, Action.READ, file(ApolloAdapter::raw))
+        .get("notifications/v2", Action.READ, this::notifications)
+        // Clients do not sign this request.
+        .unauthenticated(HttpMethod.GET, META, Action.BROWSE, this::services);
+  }
+
+  @Override
+  protected HttpResult encode(RoutingContext context, ServiceException error) {
+    return SpringBootErrors.encode(context, error);
+  }
+
+  @Override
+  protected Uni<Supplier<Identity>> credentials(Exchange exchange) {
+    if (admittance != Admittance.TOKENS
+        || !exchange.header("Authorization").startsWith(RequestSignature.SCHEME)) {
+      return super.credentials(exchange);
+    }
+    RequestSignature signature = RequestSignature.parse(exchange, System.currentTimeMillis());
+    return keys.authenticate(
+        new ItemKey(exchange.namespace(), ApolloNames.accessKeys(signature.app())),
+        signature::isMadeWith);
+  }
+
+  private Uni<HttpResult> configs(Exchange exchange) {
+    AppScope scope = scope(exchange);
+    String namespace = exchange.path("namespace");
+    return read(
+        exchange,
+        scope,
+        release ->
+            release.matches(exchange.parameter("releaseKey", ""))
+                ? HttpResult.of(304)
+                : json(
+                    Map.of(
+                        "appId",
+                        scope.app(),
+                        "cluster",
+                        scope
+                            .clusterOf(release.top().name(), namespace)
+                            .orElse(exchange.path("cluster")),
+                        "namespaceName",
+                        namespace,
+                        "configurations",
+                        release.configurations(),
+                        "releaseKey",
+                        release.key())));
+  }
+
+  private Routes.Handler file(Function<Release, HttpResult> encoder) {
+    return exchange -> read(exchange, scope(exchange), encoder);
+  }
+
+  private Uni<HttpResult> read(
+      Exchange exchange, AppScope scope, Function<Release, HttpResult> encoder) {
+    String namespace = exchange.path("namespace");
+    long seen =
+        Math.max(
+            Release.versionOf(exchange.parameter("releaseKey", "")),
+            Notifications.notifiedRevision(exchange));
+    return items
+        .read(
+            exchange.call(),
+            exchange.namespace(),
+            scope.locate(namespace),
+            ReadOptions.LOCAL.atLeast(seen),
+            !exchange.isHead())
+        .flatMap(
+            result -> {
+              if (result.get().isEmpty()) {
+                throw new ItemKey(
+                        exchange.namespace(), scope.app() + "/" + ApolloNames.file(namespace))
+                    .notFound();
+              }
+              return Workers.run(
+                  result.large(), () -> encoder.apply(new Release(result.get(), result.version())));
+            });
+  }
+
+  private Uni<HttpResult> notifications(Exchange exchange) {
+    AppScope scope =
+        AppScope.of(exchange, exchange.required("appId"), exchange.required("cluster"));
+    Map<String, Watch> watches = new LinkedHashMap<>();
+    Notifications.decode(exchange)
+        .forEach((name, id) -> watches.put(name, new Watch(scope.locate(name), id)));
+    return items
+        .await(exchange.call(), exchange.namespace(), watches, POLL_TIMEOUT)
+        .map(
+            result ->
+                result.isUnchanged()
+                    ? HttpResult.of(304)
+                    : json(Notifications.encode(result.get())));
+  }
+
+  private Uni<HttpResult> services(Exchange exchange) {
+    RoutingContext context = exchange.context();
+    Stream<String> urls =
+        config
+            .advertisedUrls()
+            .map(
+                nodes ->
+                    nodes.stream()
+                        .map(
+                            node ->
+                                node.toString().replaceFirst("/$", "") + context.request().path()))
+            .orElseGet(
+                () -> Stream.of(HttpCalls.origin(context) + HttpCalls.originalPath(context)));
+    return exchange.constant(
+        json(
+            urls.map(url -> url.substring(0, url.lastIndexOf(META)))
+                .map(
+                    url ->
+                        Map.of(
+                            "appName",
+                            "APOLLO-CONFIGSERVICE",
+                            "instanceId",
+                            url,
+                            "homepageUrl",
+                            url))
+                .toList()));
+  }
+
+  private static AppScope scope(Exchange exchange) {
+    return AppScope.of(exchange, exchange.path("app"), exchange.path("cluster"));
+  }
+
+  private static HttpResult raw(Release release) {
+    return text(
+        release.isProperties()
+            ? Format.TEXT
+            : Format.ofName(release.top().name()).orElse(Format.TEXT),
+        release.asRaw());
+  }
+
+  private static HttpResult text(Format format, String body) {
+    return HttpResult.of(200)
+        .withContent(format.contentType() + ";charset=UTF-8", Bytes.utf8(body));
+  }
+
+  private static HttpResult json(Object body) {
+    return HttpResult.of(200).withJson(body);
+  }
+}

@@ -1,0 +1,54 @@
+package dev.muster.protocol.apollo;
+
+import dev.muster.protocol.http.HttpCalls;
+import dev.muster.protocol.http.Numbers;
+import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.Base64;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/** The access key signature of a request: an HMAC-SHA1 of its timestamp, path and query. */
+record RequestSignature(String app, String signedText, String signature) {
+  static final String SCHEME = "Apollo ";
+
+  private static final String ALGORITHM = "HmacSHA1";
+  private static final long CLOCK_SKEW_MILLIS_MAX = 60_000;
+
+  /** Parses the headers, and rejects a timestamp that is too far from the current time. */
+  static RequestSignature parse(Exchange exchange, long nowMillis) {
+    String[] parts = exchange.header("Authorization").substring(SCHEME.length()).split(":", -1);
+    if (parts.length != 2) {
+      throw new ServiceException(
+          ErrorCode.INVALID_TOKEN,
+          "The Authorization header must be `Apollo <appId>:<signature>`.");
+    }
+    String timestamp = exchange.header("Timestamp");
+    if (Math.abs(nowMillis - Numbers.whole(timestamp)) > CLOCK_SKEW_MILLIS_MAX) {
+      throw new ServiceException(
+          ErrorCode.INVALID_TOKEN,
+          "The Timestamp header must be within one minute of the server's clock.");
+    }
+    String query = exchange.context().request().query();
+    String target =
+        HttpCalls.originalPath(exchange.context())
+            + (query == null || query.isEmpty() ? "" : "?" + query);
+    return new RequestSignature(parts[0], timestamp + "\n" + target, parts[1]);
+  }
+
+  boolean isMadeWith(byte[] key) {
+    try {
+      Mac mac = Mac.getInstance(ALGORITHM);
+      mac.init(new SecretKeySpec(key, ALGORITHM));
+      byte[] expected =
+          Base64.getEncoder().encode(mac.doFinal(signedText.getBytes(StandardCharsets.UTF_8)));
+      return MessageDigest.isEqual(expected, signature.getBytes(StandardCharsets.UTF_8));
+    } catch (GeneralSecurityException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+}

@@ -1,0 +1,24 @@
+package dev.muster.protocol.http.adapter;
+
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.service.ServiceException;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.vertx.ext.web.RoutingContext;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The error format of servers that are built on Spring Boot. */
+public final class SpringBootErrors {
+  private SpringBootErrors() {}
+
+  public static HttpResult encode(RoutingContext context, ServiceException error) {
+    Map<String, Object> body = new LinkedHashMap<>();
+    body.put("timestamp", Instant.now().toString());
+    body.put("status", error.status());
+    body.put("error", HttpResponseStatus.valueOf(error.status()).reasonPhrase());
+    body.put("message", error.detail());
+    body.put("path", context.request().path());
+    return HttpResult.of(error.status()).withJson(body);
+  }
+}

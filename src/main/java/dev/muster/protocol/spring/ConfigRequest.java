@@ -1,0 +1,92 @@
+package dev.muster.protocol.spring;
+
+import dev.muster.config.effective.Client;
+import dev.muster.config.effective.EffectiveLimits;
+import dev.muster.namespace.NamespaceNodes;
+import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import dev.muster.service.config.ItemKey;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The application, profiles and label in a request's path. The first two are comma-separated. */
+record ConfigRequest(String name, String profiles, @Nullable String label) {
+  private static final int APPS_MAX = 8;
+
+  /** Stands for a slash within a path segment. */
+  private static final String SLASH = "(_)";
+
+  ConfigRequest {
+    name = name.replace(SLASH, "/");
+    label = label == null ? null : label.replace(SLASH, "/");
+  }
+
+  static ConfigRequest of(Exchange exchange, @Nullable String label) {
+    return new ConfigRequest(exchange.path("name"), exchange.path("profiles"), label);
+  }
+
+  /** Parses {@code name-profiles}. Only the name may contain hyphens. */
+  static ConfigRequest ofView(Exchange exchange, @Nullable String label) {
+    String view = exchange.path("view");
+    int hyphen = view.lastIndexOf('-');
+    if (hyphen < 0) {
+      throw new ServiceException(
+          ErrorCode.NOT_FOUND, "The file name must include a profile, as in cart-default.yml.");
+    }
+    return new ConfigRequest(view.substring(0, hyphen), view.substring(hyphen + 1), label);
+  }
+
+  /** Validates the request and returns the configuration that it selects. */
+  Client select(Exchange exchange, SpringConfig config) {
+    List<String> apps = split("application", name, APPS_MAX);
+    List<String> requested = split("profile", profiles, EffectiveLimits.PROFILES_MAX);
+    if (!requested.stream().allMatch(Client::isProfile)) {
+      throw ServiceException.invalidParameter("profile", "must be names of " + Client.PROFILE_RULE);
+    }
+    String namespace = namespace(exchange.namespace(), config);
+    apps.forEach(app -> new ItemKey(namespace, app).path()); // Validates the names.
+    int last = apps.size() - 1;
+    return new Client(
+        namespace,
+        apps.get(last),
+        requested,
+        new TreeMap<>(exchange.call().caller().labels()),
+        List.of(),
+        Client.EXTENSIONS,
+        apps.subList(0, last));
+  }
+
+  private String namespace(String base, SpringConfig config) {
+    if (label == null || config.defaultLabels().contains(label)) {
+      return base;
+    }
+    if (label.contains(",")) {
+      throw ServiceException.invalidParameter(
+          "label", "must be a single label. Set spring.cloud.config.send-all-labels=false");
+    }
+    String namespace =
+        (base.equals(config.namespace()) ? "" : base + "-") + label.replace('/', '-');
+    if (!NamespaceNodes.isName(namespace)) {
+      // Only a 404 makes the client try its next label.
+      throw new ServiceException(
+          ErrorCode.UNKNOWN_NAMESPACE, "The label does not map to a valid namespace name.");
+    }
+    return namespace;
+  }
+
+  private static List<String> split(String parameter, String text, int max) {
+    List<String> names =
+        Stream.of(text.split(",", -1))
+            .map(String::strip)
+            .filter(part -> !part.isEmpty())
+            .distinct()
+            .toList();
+    if (names.isEmpty() || names.size() > max) {
+      throw ServiceException.invalidParameter(parameter, "must have 1 to " + max + " names");
+    }
+    return names;
+  }
+}

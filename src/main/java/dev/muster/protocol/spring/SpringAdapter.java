@@ -1,0 +1,218 @@
+package dev.muster.protocol.spring;
+
+import dev.muster.config.effective.Client;
+import dev.muster.config.effective.Effective;
+import dev.muster.config.item.Content;
+import dev.muster.core.Bytes;
+import dev.muster.format.Property;
+import dev.muster.format.edit.PropertyText;
+import dev.muster.protocol.http.CachingRenderer;
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.ResponseCache;
+import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.protocol.http.adapter.HttpAdapter;
+import dev.muster.protocol.http.adapter.SpringBootErrors;
+import dev.muster.service.Action;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Workers;
+import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.Renderer;
+import dev.muster.service.config.Tracking;
+import dev.muster.service.config.effective.AppQuery;
+import dev.muster.service.config.effective.EffectiveService;
+import dev.muster.service.config.fallback.Fallback;
+import dev.muster.service.config.fallback.FallbackService;
+import dev.muster.service.watch.ReadOptions;
+import io.smallrye.mutiny.Uni;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Serves effective configurations and plain files to Spring Cloud Config clients. */
+@Singleton
+public class SpringAdapter extends HttpAdapter {
+  private static final String V2 = "application/vnd.spring-cloud.config-server.v2+json";
+  private static final String TEXT = "text/plain;charset=UTF-8";
+
+  private final SpringConfig config;
+  private final EffectiveService configurations;
+  private final FallbackService files;
+  private final ResponseCache cache;
+
+  SpringAdapter(
+      SpringConfig config,
+      Support support,
+      EffectiveService configurations,
+      FallbackService files,
+      ResponseCache cache) {
+    super("spring", "/spring/", config, support);
+    this.config = config;
+    this.configurations = configurations;
+    this.files = files;
+    this.cache = cache;
+    for (String extension : List.of("properties", "yml", "yaml", "json")) {
+      routes.get("{view}." + extension, Action.READ, exchange -> view(exchange, null, extension));
+      routes.get(
+          "{label}/{view}." + extension,
+          Action.READ,
+          exchange -> view(exchange, exchange.path("label"), extension));
+    }
+    routes.get("{name}/{profiles}", Action.READ, exchange -> environment(exchange, null));
+    routes.get(
+        "{name}/{profiles}/{label}",
+        Action.READ,
+        exchange ->
+            exchange.has("useDefaultLabel")
+                ? file(exchange, null, exchange.path("label"))
+                : environment(exchange, exchange.path("label")));
+    routes.get(
+        "{name}/{profiles}/{label}/{*file}",
+        Action.READ,
+        exchange -> file(exchange, exchange.path("label"), exchange.path("file")));
+  }
+
+  @Override
+  protected HttpResult encode(RoutingContext context, ServiceException error) {
+    return SpringBootErrors.encode(context, error);
+  }
+
+  @Override
+  protected String token(Exchange exchange) {
+    return exchange.header("X-Config-Token");
+  }
+
+  private Uni<HttpResult> environment(Exchange exchange, @Nullable String label) {
+    ConfigRequest request = ConfigRequest.of(exchange, label);
+    Client client = select(exchange, request);
+    boolean v2 = exchange.header("Accept").contains(V2);
+    var encoder = new EnvironmentEncoder(request, client.namespace(), v2);
+    return resolve(
+        exchange,
+        new AppQuery(client, false, false),
+        v2 ? V2 : HttpResult.JSON,
+        new CachingRenderer<>(cache, encoder.toString(), encoder::encode));
+  }
+
+  private Uni<HttpResult> view(Exchange exchange, @Nullable String label, String extension) {
+    Client client = select(exchange, ConfigRequest.ofView(exchange, label));
+    Function<SortedMap<String, Property>, byte[]> writer =
+        switch (extension) {
+          case "properties" -> PropertyText::properties;
+          case "json" -> PropertyText::nestedJson;
+          default -> PropertyText::yaml;
+        };
+    return resolve(
+        exchange,
+        new AppQuery(client, resolvesPlaceholders(exchange), false),
+        extension.equals("json") ? HttpResult.JSON : TEXT,
+        new CachingRenderer<>(
+            cache, "spring." + extension, writer.compose(EnvironmentEncoder::merged)));
+  }
+
+  private Uni<HttpResult> resolve(
+      Exchange exchange, AppQuery query, String type, Renderer<Effective, byte[]> renderer) {
+    Tracking tracking = new Tracking("", !exchange.isHead());
+    return latest(
+            options ->
+                configurations.resolve(exchange.call(), query, true, options, tracking, renderer))
+        .map(result -> ok(type, Bytes.wrap(result.get().configuration())));
+  }
+
+  private Uni<HttpResult> file(Exchange exchange, @Nullable String label, String path) {
+    Client client = select(exchange, ConfigRequest.of(exchange, label));
+    boolean binary = exchange.header("Accept").startsWith(Content.TYPE_DEFAULT);
+    boolean resolve = resolvesPlaceholders(exchange);
+    return latest(
+            options ->
+                files.read(
+                    exchange.call(),
+                    client.namespace(),
+                    List.of(candidates(client, path)),
+                    options,
+                    !exchange.isHead()))
+        .flatMap(
+            result -> {
+              Content content =
+                  result.get().stream()
+                      .findFirst()
+                      .orElseThrow(new ItemKey(client.namespace(), path)::notFound)
+                      .content();
+              return Workers.run(
+                      result.large(), () -> Optional.ofNullable(binary ? null : content.text()))
+                  .flatMap(
+                      text ->
+                          text.isPresent()
+                              ? text(exchange, client, text.get(), resolve)
+                              : Uni.createFrom().item(ok(Content.TYPE_DEFAULT, content.data())));
+            });
+  }
+
+  private Uni<HttpResult> text(Exchange exchange, Client client, String text, boolean resolve) {
+    Uni<String> body =
+        resolve && text.contains("${")
+            ? configurations.interpolate(exchange.call(), client, text)
+            : Uni.createFrom().item(text);
+    return body.flatMap(
+        filled ->
+            Workers.run(
+                filled.length() > Workers.INLINE_BYTES_MAX, () -> ok(TEXT, Bytes.utf8(filled))));
+  }
+
+  /** Lists a file's locations in Config Server's order: the root and the first profile win. */
+  private static Fallback candidates(Client client, String path) {
+    int dot = path.lastIndexOf('.');
+    int end = dot > path.lastIndexOf('/') ? dot : path.length();
+    List<String> names =
+        Stream.concat(client.profiles().stream(), Stream.of("default"))
+            .map(
+                profile ->
+                    profile.equals("default")
+                        ? path
+                        : path.substring(0, end) + "-" + profile + path.substring(end))
+            .toList();
+    return Fallback.of(
+        Stream.concat(Stream.of(""), client.apps().stream().map(app -> app + "/"))
+            .flatMap(folder -> names.stream().map(folder::concat))
+            .toList());
+  }
+
+  private Client select(Exchange exchange, ConfigRequest request) {
+    Client client = request.select(exchange, config);
+    exchange.identify(
+        String.join(".", client.apps()), exchange.call().caller().address(), Map.of());
+    return client;
+  }
+
+  /**
+   * Reads linearizably, because these clients do not poll and would keep a stale result. Without a
+   * quorum it reads locally, so that applications can still start.
+   */
+  private static <T> Uni<T> latest(Function<ReadOptions, Uni<T>> read) {
+    return read.apply(ReadOptions.LINEARIZABLE)
+        .onFailure(
+            failure ->
+                failure instanceof ServiceException error && error.code() == ErrorCode.UNAVAILABLE)
+        .recoverWithUni(() -> read.apply(ReadOptions.LOCAL));
+  }
+
+  private static boolean resolvesPlaceholders(Exchange exchange) {
+    return switch (exchange.parameter("resolvePlaceholders", "true").toLowerCase(Locale.ROOT)) {
+      case "true", "on", "yes", "1" -> true;
+      case "false", "off", "no", "0" -> false;
+      default ->
+          throw ServiceException.invalidParameter("resolvePlaceholders", "must be true or false");
+    };
+  }
+
+  private static HttpResult ok(String type, Bytes body) {
+    return HttpResult.of(200).withContent(type, body);
+  }
+}

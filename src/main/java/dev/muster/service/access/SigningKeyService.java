@@ -1,0 +1,93 @@
+package dev.muster.service.access;
+
+import dev.muster.access.Identity;
+import dev.muster.access.Tokens;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.secret.Secrets;
+import dev.muster.core.Node;
+import dev.muster.core.State;
+import dev.muster.ledger.Ledger;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Workers;
+import dev.muster.service.config.ItemKey;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Authenticates clients that sign requests with a shared key.
+ *
+ * <p>A token cannot be that key, because only its hash is stored. Instead, the key is kept in a
+ * secret item and acts as the token that is named after the key's hash. Writing the item therefore
+ * grants nothing: only those who manage tokens can give a key permissions.
+ */
+@Singleton
+public class SigningKeyService {
+  private static final int KEYS_MAX = 16;
+  private static final int FINGERPRINT_BYTES = 16;
+
+  private final Ledger ledger;
+  private final Secrets secrets;
+  private final Tokens tokens;
+
+  SigningKeyService(Ledger ledger, Secrets secrets, Tokens tokens) {
+    this.ledger = ledger;
+    this.secrets = secrets;
+    this.tokens = tokens;
+  }
+
+  /**
+   * Returns the credentials of the key that signed a request, or fails with {@link
+   * ErrorCode#INVALID_TOKEN}.
+   *
+   * @param keys a secret item with one key per line
+   * @param hasSigned checks the request's signature against a key
+   */
+  public Uni<Supplier<Identity>> authenticate(ItemKey keys, Predicate<byte[]> hasSigned) {
+    return Workers.run(
+        true,
+        () -> {
+          String token =
+              read(keys)
+                  .lines()
+                  .map(String::strip)
+                  .filter(line -> !line.isEmpty())
+                  .limit(KEYS_MAX)
+                  .map(key -> key.getBytes(StandardCharsets.UTF_8))
+                  .filter(hasSigned)
+                  .findFirst()
+                  .map(SigningKeyService::tokenName)
+                  .orElseThrow(
+                      () ->
+                          new ServiceException(
+                              ErrorCode.INVALID_TOKEN,
+                              "The signature matches no key in the secret '" + keys.name() + "'."));
+          return () -> tokens.assume(token).identity();
+        });
+  }
+
+  private String read(ItemKey keys) {
+    State state = ledger.local();
+    Node item = Configs.find(state, keys.namespace(), keys.name());
+    return item == null || !Content.of(item).isSealed()
+        ? ""
+        : secrets.open(state, keys.namespace(), keys.name(), item.data()).utf8();
+  }
+
+  private static String tokenName(byte[] key) {
+    try {
+      return "key-"
+          + HexFormat.of()
+              .formatHex(MessageDigest.getInstance("SHA-256").digest(key), 0, FINGERPRINT_BYTES);
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+}

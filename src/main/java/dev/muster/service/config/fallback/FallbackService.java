@@ -1,0 +1,224 @@
+package dev.muster.service.config.fallback;
+
+import dev.muster.access.Verb;
+import dev.muster.config.delivery.Watchlist;
+import dev.muster.config.effective.EffectiveLimits;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.namespace.NamespaceNodes;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.config.DeliveryTracker;
+import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.SecretAccess;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.StateQuery;
+import dev.muster.service.watch.WatchPoint;
+import dev.muster.subscriber.Followed;
+import dev.muster.subscriber.Subscription;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Serves protocols that look for a file in several places. */
+@Singleton
+public class FallbackService {
+  private static final int INLINE_WATCHES_MAX = 16;
+
+  /** The version of a poll that has nothing to report. */
+  private static final long UNCHANGED = 0;
+
+  private final BlockingQueries queries;
+  private final SecretAccess secrets;
+  private final DeliveryTracker tracker;
+
+  FallbackService(BlockingQueries queries, SecretAccess secrets, DeliveryTracker tracker) {
+    this.queries = queries;
+    this.secrets = secrets;
+    this.tracker = tracker;
+  }
+
+  /** The decrypted content that the caller should run, which may be a canary. */
+  public record SelectedItem(String name, long revision, Content content) {}
+
+  /** Fallbacks, and the version of them that the caller has. */
+  public record Watch(List<Fallback> fallbacks, long version) {}
+
+  /**
+   * Returns the item of each fallback that has one, all from the same state. An item that the
+   * caller may not read is an error, never a reason to fall back.
+   *
+   * @param options the minimum revision may come from another server, and is then ignored
+   * @param delivers whether to record the deliveries
+   */
+  public Uni<Versioned<List<SelectedItem>>> read(
+      Call call,
+      String namespace,
+      List<Fallback> fallbacks,
+      ReadOptions options,
+      boolean delivers) {
+    return call.perform(Action.BROWSE, Addresses.configs(namespace))
+        .run(
+            () ->
+                state(call, options)
+                    .flatMap(
+                        state -> Workers.run(true, () -> select(call, state, namespace, fallbacks)))
+                    .invoke(
+                        result -> {
+                          if (delivers) {
+                            result
+                                .get()
+                                .forEach(
+                                    item ->
+                                        tracker.delivered(
+                                            call, namespace, item.name(), 0, item.revision()));
+                          }
+                        }));
+  }
+
+  /**
+   * Returns the new versions of the watches that are out of date, or "unchanged" at the timeout.
+   * Watches without readable items are not reported.
+   *
+   * <p>A rollout wakes all watchers of its item, because a poll may lack the labels of a read.
+   */
+  public Uni<Versioned<Map<String, Long>>> await(
+      Call call, String namespace, Map<String, Watch> watches, Duration timeout) {
+    long seen = watches.values().stream().mapToLong(Watch::version).max().orElse(0);
+    Poll poll = new Poll(call, namespace, watches);
+    return call.perform(Action.BROWSE, Addresses.configs(namespace))
+        .run(
+            () ->
+                state(call, ReadOptions.LOCAL.atLeast(seen))
+                    .chain(
+                        () ->
+                            queries.poll(
+                                call,
+                                ReadOptions.LOCAL.waitingFor(List.of(UNCHANGED), timeout),
+                                WatchPoint.subtree(NamespaceNodes.configs(namespace)),
+                                poll))
+                    .eventually(poll::end));
+  }
+
+  /** Catches up with the leader instead of waiting for a revision that may never come. */
+  private Uni<State> state(Call call, ReadOptions options) {
+    return queries
+        .state(call, ReadOptions.LOCAL)
+        .flatMap(
+            local ->
+                options.linearizable() || local.revision() < options.minRevision()
+                    ? queries.state(call, ReadOptions.LINEARIZABLE)
+                    : Uni.createFrom().item(local));
+  }
+
+  private Versioned<List<SelectedItem>> select(
+      Call call, State state, String namespace, List<Fallback> fallbacks) {
+    Selection selection = new Selection(state, namespace, fallbacks);
+    String denied = selection.deniedTo(call);
+    if (denied != null) {
+      call.require(Verb.READ, Addresses.item(namespace, denied));
+    }
+    List<SelectedItem> items = new ArrayList<>();
+    selection
+        .items()
+        .forEach(
+            (name, published) -> {
+              Node node =
+                  Rollouts.select(state, namespace, name, published, call.caller().recipient());
+              Content content =
+                  secrets.open(call, state, new ItemKey(namespace, name), Content.of(node));
+              items.add(new SelectedItem(name, node.stat().modifiedRevision(), content));
+            });
+    return Versioned.at(state.revision(), items)
+        .withVersion(selection.version())
+        .largeIf(
+            items.stream().mapToLong(item -> item.content().data().length()).sum()
+                > EffectiveLimits.AT_ONCE_BYTES_MAX);
+  }
+
+  private final class Poll implements StateQuery<Map<String, Long>> {
+    private final Call call;
+    private final String namespace;
+    private final Map<String, Watch> watches;
+    private @Nullable Subscription subscription;
+
+    Poll(Call call, String namespace, Map<String, Watch> watches) {
+      this.call = call;
+      this.namespace = namespace;
+      this.watches = watches;
+    }
+
+    @Override
+    public List<WatchPoint> dependencies() {
+      return List.of(WatchPoint.subtree(Rollouts.of(namespace)));
+    }
+
+    @Override
+    public @Nullable Observation<Map<String, Long>> observeInline(State state) {
+      return watches.size() > INLINE_WATCHES_MAX ? null : observe(state);
+    }
+
+    @Override
+    public Observation<Map<String, Long>> observe(State state) {
+      Map<String, Long> changed = new LinkedHashMap<>();
+      Map<String, Node> items = new HashMap<>();
+      StringBuilder fingerprint = new StringBuilder();
+      watches.forEach(
+          (name, watch) -> {
+            Selection selection = new Selection(state, namespace, watch.fallbacks());
+            if (!selection.items().isEmpty() && selection.deniedTo(call) == null) {
+              items.putAll(selection.items());
+              fingerprint.append(selection.fingerprint());
+              if (selection.version() != watch.version()) {
+                changed.put(name, selection.version());
+              }
+            }
+          });
+      if (changed.isEmpty()) {
+        subscribe(state, items);
+      }
+      return Observation.of(changed.isEmpty() ? UNCHANGED : state.revision(), () -> changed)
+          .withFingerprint(() -> fingerprint.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    private synchronized void subscribe(State state, Map<String, Node> items) {
+      if (subscription == null && !items.isEmpty()) {
+        SortedMap<Path, Long> revisions = new TreeMap<>();
+        // During a rollout, only the client's reads show which content it has.
+        items.forEach(
+            (name, item) ->
+                revisions.put(
+                    Configs.path(namespace, name),
+                    Rollouts.find(state, namespace, name) == null
+                        ? item.stat().modifiedRevision()
+                        : Followed.UNSAID));
+        subscription = tracker.poll(call, "", tracker.share(Watchlist.of(revisions)));
+      }
+    }
+
+    synchronized void end() {
+      if (subscription != null) {
+        subscription.leave();
+      }
+      subscription = Subscription.NONE; // An evaluation that is still running must not subscribe.
+    }
+  }
+}

@@ -1,0 +1,119 @@
+package dev.muster.service.config.fallback;
+
+import dev.muster.access.Verb;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.core.Limits;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.NamespaceChecks;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The items that some fallbacks select in one state. It is the same for every caller. */
+final class Selection {
+  private final State state;
+  private final String namespace;
+  private final List<String> candidates = new ArrayList<>();
+  private final Map<String, Node> items = new LinkedHashMap<>();
+  private final StringBuilder fingerprint = new StringBuilder();
+  private long version;
+
+  Selection(State state, String namespace, List<Fallback> fallbacks) {
+    NamespaceChecks.requireExists(state, namespace);
+    this.state = state;
+    this.namespace = namespace;
+    fallbacks.forEach(this::select);
+  }
+
+  /** Returns the published items by name, in the order of the fallbacks. */
+  Map<String, Node> items() {
+    return items;
+  }
+
+  /**
+   * Returns a revision that grows whenever the items or their rollouts change, deletions included.
+   * It also grows when a sibling of a missing candidate appears.
+   */
+  long version() {
+    return version;
+  }
+
+  /** Returns a text that changes only with the items and their rollouts. */
+  String fingerprint() {
+    return fingerprint.toString();
+  }
+
+  /** Returns an item that the caller would have to be allowed to read, or null if there is none. */
+  @Nullable String deniedTo(Call call) {
+    Predicate<String> denied = item -> !call.may(Verb.READ, Addresses.item(namespace, item));
+    // A caller who may read no candidate must not learn which of them exist.
+    Collection<String> required =
+        candidates.stream().allMatch(denied) ? candidates : items.keySet();
+    return required.stream().filter(denied).findFirst().orElse(null);
+  }
+
+  private void select(Fallback fallback) {
+    String prefix = fallback.pointer() == null ? "" : follow(fallback.pointer());
+    if (prefix == null) {
+      return;
+    }
+    List<String> names = fallback.candidates().stream().map(prefix::concat).toList();
+    candidates.addAll(names);
+    for (String name : names) {
+      Node item = find(name);
+      if (item != null) {
+        add(name, item);
+        return;
+      }
+    }
+  }
+
+  private void add(String name, Node item) {
+    Node rollout =
+        Rollouts.lastChanged(state, namespace) == 0 ? null : lookUp(Rollouts.of(namespace, name));
+    items.put(name, item);
+    fingerprint.append(
+        List.of(
+            name,
+            item.stat().modifiedRevision(),
+            rollout == null ? 0 : rollout.stat().subtreeRevision()));
+  }
+
+  /** Returns the folder that a pointer names, with a trailing slash. */
+  private @Nullable String follow(String pointer) {
+    Node item = find(pointer);
+    String folder =
+        item == null || item.data().length() > Limits.PATH_BYTES_MAX
+            ? null
+            : Content.of(item).text();
+    return folder == null || folder.isBlank() ? null : folder.strip() + "/";
+  }
+
+  private @Nullable Node find(String item) {
+    return Configs.asItem(lookUp(Configs.path(namespace, item)));
+  }
+
+  /** Finds a node. The deletion of a missing one is recorded in its nearest ancestor. */
+  private @Nullable Node lookUp(Path path) {
+    Node node = state.tree().find(path);
+    Node nearest = node;
+    for (int depth = path.depth() - 1; nearest == null; depth--) {
+      nearest = state.tree().find(path.ancestor(depth));
+    }
+    version =
+        Math.max(
+            version,
+            node == null ? nearest.stat().childrenRevision() : node.stat().subtreeRevision());
+    return node;
+  }
+}

@@ -1,0 +1,178 @@
+package dev.muster.protocol.spring;
+
+import static io.restassured.RestAssured.given;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.equalTo;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.muster.protocol.rest.Http;
+import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.response.Response;
+import io.restassured.specification.RequestSpecification;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What Muster adds to Config Server. The two are compared in {@code compatibility/spring}. */
+@QuarkusTest
+class SpringAdapterTest {
+  private String namespace;
+
+  @BeforeEach
+  void createNamespace() {
+    namespace = Http.namespace();
+  }
+
+  @Test
+  void leavesPlaceholdersAndKeepsNumbersAsWritten() {
+    put("cart.yml", "{port: '${PORT:80}', count: 3, version: 1.10, half: .5, max: .inf, pin: 007}");
+    Map<String, Object> expected =
+        new HashMap<>(
+            Map.of(
+                "port",
+                "${PORT:80}",
+                "count",
+                3,
+                "version",
+                "1.10",
+                "half",
+                ".5",
+                "max",
+                ".inf",
+                "pin",
+                "007"));
+    assertEquals(expected, get("cart/default").path("propertySources[0].source"));
+    assertEquals(
+        expected, get("cart-default.json?resolvePlaceholders=false").jsonPath().getMap(""));
+    expected.put("port", "80");
+    assertEquals(expected, get("cart-default.json").jsonPath().getMap(""));
+  }
+
+  @Test
+  void namesSourcesSoThatTheClientKeepsTheirOrder() {
+    put("application.yml", "a: 1\n---\nspring.config.activate.on-profile: dev\na: 2\n---\na: 3");
+    put("application-prod.yml", "a: 4");
+    put("db.yml", "a: 5");
+    put("cart-prod.yml", "muster.include: db.yml, db.yml\nb: 6");
+    assertEquals(
+        Stream.of(
+                "cart-prod.yml",
+                "db.yml (profile-prod)",
+                "application-prod.yml",
+                "application.yml (document #2)",
+                "application.yml")
+            .map(name -> "muster:" + namespace.replace('-', '~') + "/" + name)
+            .toList(),
+        get("cart/prod").path("propertySources.name"));
+  }
+
+  @Test
+  void aLaterProfilePrefixWinsFromALowerLayer() {
+    put("application.properties", "%eu.a=eu");
+    put("cart.properties", "%prod.a=prod");
+    assertEquals(List.of("eu"), get("cart/prod,eu").path("propertySources.source.a"));
+  }
+
+  @Test
+  void labelsSelectNamespaces() {
+    String branch = namespace + "-feature-x";
+    given().put(Http.API + "/namespaces/" + branch).then().statusCode(201);
+    Http.put(branch, "cart.yml", "a: branch");
+    put("cart.yml", "a: main");
+    assertEquals("a=main\n", get("master/cart-default.properties").asString());
+    get("cart/default/feature(_)x")
+        .then()
+        .body("label", equalTo("feature/x"))
+        .body("propertySources[0].source.a", equalTo("branch"));
+  }
+
+  @Test
+  void cachedResponsesFollowChangesAndTheMediaType() {
+    for (int value = 1; value <= 2; value++) {
+      long revision = put("cart.yml", "a: " + value);
+      get("cart/default")
+          .then()
+          .body("version", equalTo(Long.toString(revision)))
+          .body("propertySources[0].source.a", equalTo(value));
+      request()
+          .accept("application/vnd.spring-cloud.config-server.v2+json")
+          .get("cart/default")
+          .then()
+          .body("propertySources[0].source.a", equalTo(Map.of("value", value, "origin", "1:1")));
+    }
+  }
+
+  @Test
+  void canariesReachClientsWithoutMusterHeaders() {
+    put("application.yml", "a: stable");
+    String rollout = Http.API + "/namespaces/" + namespace + "/rollouts/application.yml";
+    given().body("a: canary").put(rollout + "?clients=cart@127.0.0.1").then().statusCode(201);
+    assertEquals("canary", get("cart/default").path("propertySources[0].source.a"));
+    assertEquals("stable", get("catalog/default").path("propertySources[0].source.a"));
+    assertEquals(
+        "stable",
+        request()
+            .header("Muster-Client", "cart-2")
+            .get("cart/default")
+            .path("propertySources[0].source.a"));
+    given().delete(rollout).then().statusCode(200);
+    assertEquals("stable", get("cart/default").path("propertySources[0].source.a"));
+  }
+
+  @Test
+  void servesBinaryFilesUnchanged() {
+    byte[] bytes = {(byte) 0xFF, 0, '$', '{', 'a', ':', '}'};
+    given()
+        .config(Http.AS_IS)
+        .contentType("application/octet-stream")
+        .body(bytes)
+        .put(Http.item(namespace, "trust.jks"))
+        .then()
+        .statusCode(201);
+    assertArrayEquals(bytes, get("cart/default/main/trust.jks").asByteArray());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          cart/default/absent                    | 404 | does not exist
+          cart/default/a%20b                     | 404 | label
+          cart/default/a,b                       | 400 | send-all-labels
+          cart/default/main/absent.txt           | 404 | absent.txt
+          cart.yml                               | 404 | profile
+          cart/,                                 | 400 | profile
+          cart/a%20b                             | 400 | profile
+          a,b,c,d,e,f,g,h,i/default              | 400 | application
+          cart-default.yml?resolvePlaceholders=x | 400 | resolvePlaceholders
+          cart-default.yml                       | 422 | loop
+          cart/default/main/cart.yml             | 422 | loop
+          """)
+  void reportsTheCause(String path, int status, String cause) {
+    put("cart.yml", "loop: ${loop}");
+    get(path)
+        .then()
+        .statusCode(status)
+        .body("status", equalTo(status))
+        .body("message", containsString(cause));
+  }
+
+  private long put(String item, String content) {
+    return Http.put(namespace, item, content);
+  }
+
+  private Response get(String path) {
+    return request().get(path);
+  }
+
+  private RequestSpecification request() {
+    return given().urlEncodingEnabled(false).basePath("/ns/" + namespace + "/spring");
+  }
+}
