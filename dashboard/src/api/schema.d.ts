@@ -2243,6 +2243,7 @@ export interface components {
             lag?: number;
             /** Format: int64 */
             logBytes: number;
+            missingMasterKeys?: string[];
             name: string;
             ready: boolean;
             /** Format: int64 */

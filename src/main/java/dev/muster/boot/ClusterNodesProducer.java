@@ -1,5 +1,7 @@
 package dev.muster.boot;
 
+import dev.muster.config.secret.MasterKeyCheck;
+import dev.muster.config.secret.MasterKeys;
 import dev.muster.ledger.ClusterNodes;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.NodeFigures;
@@ -22,7 +24,9 @@ class ClusterNodesProducer {
       Ledger ledger,
       Peers peers,
       Digests digests,
+      MasterKeys masterKeys,
       @ConfigProperty(name = "quarkus.application.version") String version) {
+    var keyCheck = new MasterKeyCheck(masterKeys, Infrastructure.getDefaultWorkerPool());
     ClusterNodes nodes =
         new ClusterNodes(
             ledger,
@@ -34,6 +38,7 @@ class ClusterNodesProducer {
                     .thenApply(
                         digest ->
                             new NodeFigures.Digest(digest.state().applied(), digest.sha256())),
+            () -> keyCheck.missing(ledger.local()),
             Infrastructure.getDefaultWorkerPool());
     nodes.listen();
     return nodes;

@@ -6,12 +6,15 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
@@ -77,6 +80,30 @@ public final class Cli {
             "muster "
                 + Objects.requireNonNullElse(
                     Cli.class.getPackage().getImplementationVersion(), "(unpackaged)"));
+    removeOptions(
+        connection,
+        "server",
+        "completion",
+        "backup verify",
+        "restore cluster",
+        "zookeeper",
+        "zookeeper import",
+        "zookeeper verify");
+    removeOptions(terminal, "server", "completion");
+  }
+
+  /** Removes a mixin's inherited options from the commands that do not use them. */
+  private void removeOptions(Object mixin, String... commandNames) {
+    List<OptionSpec> options = CommandSpec.forAnnotatedObject(mixin).options();
+    for (String name : commandNames) {
+      CommandSpec command = commands.getCommandSpec();
+      for (String word : name.split(" ", -1)) {
+        command = Objects.requireNonNull(command.subcommands().get(word)).getCommandSpec();
+      }
+      for (OptionSpec option : options) {
+        command.remove(command.findOption(option.longestName()));
+      }
+    }
   }
 
   /** Runs a command line and returns its exit code. */

@@ -93,6 +93,18 @@ record DoctorCommand(Connection connection, Terminal terminal) implements Callab
                     .asDouble(cluster.path("dataBudgetBytes").asDouble()),
         "warn",
         "Over 80% of the data capacity is used. Delete data, or raise the budget and the heap.");
+    List<String> keyless =
+        nodes
+            .valueStream()
+            .filter(node -> !node.path("missingMasterKeys").isEmpty())
+            .map(node -> node.path("name").asText() + " " + node.path("missingMasterKeys"))
+            .toList();
+    add(
+        checks,
+        "secrets",
+        keyless.isEmpty(),
+        "fail",
+        "Missing or wrong master keys: " + String.join(", ", keyless) + ". See docs/secrets.md.");
     return checks;
   }
 

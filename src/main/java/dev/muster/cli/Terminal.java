@@ -75,7 +75,16 @@ final class Terminal {
 
   /** Lists the syntax errors, schema violations and failed items in a response. */
   void problems(JsonNode response) {
-    response.path("problems").forEach(problem -> note("  " + fields(problem)));
+    List<JsonNode> problems = response.path("problems").valueStream().toList();
+    // The error message usually quotes the first problem, but not its JSON pointer.
+    JsonNode first = response.path("problems").path(0);
+    boolean isQuoted =
+        first.has("message")
+            && response.path("detail").asText().contains(first.path("message").asText());
+    if (isQuoted && !first.path("pointer").asText().isEmpty()) {
+      note("  at " + first.path("pointer").asText());
+    }
+    problems.stream().skip(isQuoted ? 1 : 0).forEach(problem -> note("  " + fields(problem)));
     response
         .path("steps")
         .valueStream()

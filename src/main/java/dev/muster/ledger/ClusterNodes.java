@@ -1,6 +1,7 @@
 package dev.muster.ledger;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -27,6 +28,7 @@ public final class ClusterNodes {
   private final AllNodes nodes;
   private final Program program;
   private final Supplier<CompletableFuture<NodeFigures.Digest>> digests;
+  private final Supplier<CompletableFuture<List<String>>> missingMasterKeys;
   private final Executor executor;
 
   /** What runs on this node, since when. */
@@ -41,12 +43,14 @@ public final class ClusterNodes {
       Peers peers,
       Program program,
       Supplier<CompletableFuture<NodeFigures.Digest>> digests,
+      Supplier<CompletableFuture<List<String>>> missingMasterKeys,
       Executor executor) {
     this.ledger = ledger;
     this.peers = peers;
     this.nodes = new AllNodes(ledger, peers, Peers.Topic.NODES);
     this.program = program;
     this.digests = digests;
+    this.missingMasterKeys = missingMasterKeys;
     this.executor = executor;
   }
 
@@ -58,8 +62,12 @@ public final class ClusterNodes {
   private CompletableFuture<byte[]> answer(byte[] question) {
     boolean withDigest = PeerBytes.read(VERSION, question, in -> in.readBoolean());
     CompletableFuture<NodeFigures> own = CompletableFuture.supplyAsync(this::own, executor);
-    return (withDigest ? own.thenCombine(digests.get(), NodeFigures::with) : own)
+    return (withDigest ? own.thenCompose(this::withChecks) : own)
         .thenApply(figures -> PeerBytes.write(VERSION, figures::write));
+  }
+
+  private CompletableFuture<NodeFigures> withChecks(NodeFigures own) {
+    return digests.get().thenCombine(missingMasterKeys.get(), own::with);
   }
 
   private NodeFigures own() {
@@ -73,7 +81,8 @@ public final class ClusterNodes {
         status.logBytes(),
         status.snapshotBytes(),
         ledger.disk(),
-        null);
+        null,
+        List.of());
   }
 
   // ---- asking all

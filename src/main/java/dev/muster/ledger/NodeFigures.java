@@ -3,6 +3,7 @@ package dev.muster.ledger;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param appliedPosition the newest position that it has applied
  * @param disk the one that holds its data; absent if none does
  * @param digest of its state; absent unless asked for
+ * @param missingMasterKeys ids of keys that secrets need and the node cannot use; checked only with
+ *     the digest
  */
 public record NodeFigures(
     String version,
@@ -25,7 +28,8 @@ public record NodeFigures(
     long logBytes,
     long snapshotBytes,
     @Nullable Disk disk,
-    @Nullable Digest digest) {
+    @Nullable Digest digest,
+    List<String> missingMasterKeys) {
 
   /**
    * The SHA-256 of a whole state, in hexadecimal: nodes have the same one at the same position.
@@ -34,7 +38,7 @@ public record NodeFigures(
    */
   public record Digest(long applied, String sha256) {}
 
-  NodeFigures with(Digest newDigest) {
+  NodeFigures with(Digest newDigest, List<String> missingKeys) {
     return new NodeFigures(
         version,
         startedMillis,
@@ -44,7 +48,8 @@ public record NodeFigures(
         logBytes,
         snapshotBytes,
         disk,
-        newDigest);
+        newDigest,
+        missingKeys);
   }
 
   void write(DataOutputStream out) throws IOException {
@@ -65,6 +70,7 @@ public record NodeFigures(
       out.writeLong(digest.applied);
       out.writeUTF(digest.sha256);
     }
+    out.writeUTF(String.join(",", missingMasterKeys));
   }
 
   static NodeFigures read(DataInputStream in) throws IOException {
@@ -77,6 +83,13 @@ public record NodeFigures(
         in.readLong(),
         in.readLong(),
         in.readBoolean() ? new Disk(in.readLong(), in.readLong()) : null,
-        in.readBoolean() ? new Digest(in.readLong(), in.readUTF()) : null);
+        in.readBoolean() ? new Digest(in.readLong(), in.readUTF()) : null,
+        readKeyIds(in));
+  }
+
+  /** Older nodes do not send this field. */
+  private static List<String> readKeyIds(DataInputStream in) throws IOException {
+    String ids = in.available() > 0 ? in.readUTF() : "";
+    return ids.isEmpty() ? List.of() : List.of(ids.split(","));
   }
 }

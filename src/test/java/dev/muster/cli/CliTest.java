@@ -220,16 +220,40 @@ class CliTest {
   }
 
   @Test
+  void helpListsOnlyTheOptionsThatApply() {
+    String server = ok("server", "--help").out;
+    assertContains("--data-dir", server);
+    for (String option : List.of("--url", "--namespace", "--token-file", "--ca-file", "--json")) {
+      assertFalse(server.contains(option), server);
+      assertContains(option, ok("backup", "save", "--help").out);
+    }
+    assertContains("Unknown option", exits(2, "backup", "verify", "file", "--url", url()).err);
+  }
+
+  @Test
+  void printsAValidationErrorOnce() throws IOException {
+    String invalid = file("a.json", "{");
+    String problem = exits(1, "config", "put", "a.json", invalid, "--json").err;
+    String message = Api.JSON.readTree(problem).at("/problems/0/message").textValue();
+    for (Run run :
+        List.of(
+            exits(1, "config", "put", "a.json", invalid),
+            exits(1, "apply", directory.toString()))) {
+      assertEquals(1, run.err.lines().filter(line -> line.contains(message)).count(), run.err);
+    }
+  }
+
+  @Test
   void doctorFindsEachFault() throws IOException {
     JsonNode broken =
         Api.JSON.readTree(
             """
     {"ready": false, "failuresTolerated": 0, "dataBytes": 9, "dataBudgetBytes": 10, "silentNodes": ["n3"], "nodes": [
       {"name": "n1", "version": "1", "diskFreeBytes": 5, "digest": {"applied": 7, "sha256": "a"}},
-      {"name": "n2", "version": "2", "lag": 20000, "digest": {"applied": 7, "sha256": "b"}}]}
+      {"name": "n2", "version": "2", "lag": 20000, "missingMasterKeys": ["k"], "digest": {"applied": 7, "sha256": "b"}}]}
     """);
     assertEquals(
-        List.of("fail", "fail", "warn", "warn", "warn", "fail", "fail", "warn"),
+        List.of("fail", "fail", "warn", "warn", "warn", "fail", "fail", "warn", "fail"),
         DoctorCommand.diagnose(broken, broken).findValuesAsText("status"));
   }
 }

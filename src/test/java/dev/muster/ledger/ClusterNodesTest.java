@@ -8,6 +8,8 @@ import dev.muster.core.Command;
 import dev.muster.ledger.ClusterNodes.Found;
 import dev.muster.ledger.ClusterNodes.Program;
 import dev.muster.ledger.NodeFigures.Digest;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +48,7 @@ class ClusterNodesTest {
             peers,
             new Program(version, 7),
             () -> CompletableFuture.completedFuture(new Digest(its.local().applied(), version)),
+            () -> CompletableFuture.completedFuture(List.of("a", "b")),
             Runnable::run);
     node.listen();
     return node;
@@ -68,12 +71,22 @@ class ClusterNodesTest {
   }
 
   @Test
+  void missingKeysAreReportedExceptByOlderNodes() throws Exception {
+    assertEquals(List.of("a", "b"), of(ask(true), "n2").missingMasterKeys());
+    NodeFigures figures = of(ask(false), "n2");
+    byte[] current = PeerBytes.write(1, figures::write);
+    byte[] older = Arrays.copyOf(current, current.length - Short.BYTES);
+    assertEquals(figures, PeerBytes.read(1, older, NodeFigures::read));
+  }
+
+  @Test
   void eachNodeTellsOfItself() throws Exception {
     Found found = ask(false);
     assertEquals(Set.of("local", "n2"), found.byNode().keySet());
     assertEquals(Set.of(), found.silent());
     assertEquals(
-        new NodeFigures("1.9", 7, true, 1, 1, 0, 0, new Disk(1_000, 400), null), of(found, "n2"));
+        new NodeFigures("1.9", 7, true, 1, 1, 0, 0, new Disk(1_000, 400), null, List.of()),
+        of(found, "n2"));
     assertEquals(0, found.lag(of(found, "local")));
     assertEquals(2, found.lag(of(found, "n2")));
   }

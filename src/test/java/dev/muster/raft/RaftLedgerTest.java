@@ -283,6 +283,7 @@ class RaftLedgerTest {
             node.peers(),
             new ClusterNodes.Program("1.0", 0),
             CompletableFuture::new,
+            CompletableFuture::new,
             Runnable::run);
     figures.listen();
     return figures;

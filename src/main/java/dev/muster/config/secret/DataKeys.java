@@ -140,7 +140,7 @@ public final class DataKeys {
   }
 
   /** None can be put in the place of another. */
-  private static byte[] context(Path path) {
+  static byte[] context(Path path) {
     return Bytes.utf8("data key " + path).array();
   }
 

@@ -101,7 +101,8 @@ public class ClusterService {
       long snapshotBytes,
       @Nullable Long diskBytes,
       @Nullable Long diskFreeBytes,
-      @Nullable NodeDigest digest) {}
+      @Nullable NodeDigest digest,
+      @Nullable List<String> missingMasterKeys) {}
 
   public record ClusterNodeList(List<ClusterNode> nodes, Set<String> silentNodes) {}
 
@@ -201,6 +202,7 @@ public class ClusterService {
         node.snapshotBytes(),
         disk == null ? null : disk.bytes(),
         disk == null ? null : disk.freeBytes(),
-        digest == null ? null : new NodeDigest(digest.applied(), digest.sha256()));
+        digest == null ? null : new NodeDigest(digest.applied(), digest.sha256()),
+        node.missingMasterKeys().isEmpty() ? null : node.missingMasterKeys());
   }
 }
