@@ -30,6 +30,7 @@ import dev.muster.raft.RaftConfig;
 import dev.muster.raft.RaftLedger;
 import dev.muster.raft.log.LogOptions;
 import dev.muster.service.config.rollout.RegisteredInstances;
+import dev.muster.service.znode.EnsembleConfig;
 import dev.muster.service.znode.ZnodeSessions;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.Quarkus;
@@ -79,6 +80,7 @@ class LedgerProducer {
                   leases, // before what tells it of sessions
                   expiry,
                   new Successions(ledger),
+                  new EnsembleConfig(ledger, ledger.membership()::members),
                   new CriticalReaper(ledger, System::currentTimeMillis),
                   new NodeReaper(
                       ledger,

@@ -7,14 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.URIParameter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import javax.security.auth.login.Configuration;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.api.transaction.CuratorOp;
@@ -42,6 +47,9 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.server.quorum.flexible.QuorumMaj;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,14 +67,21 @@ class ZooKeeperIT {
   private static final int WRITES = 10_000;
   private static final int TURNS = 20;
   private static final byte[] NOTHING = {};
+  private static final String JAAS =
+      """
+      Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_ann=secret; };
+      Ann { org.apache.zookeeper.server.auth.DigestLoginModule required username=ann password=secret; };
+      """;
 
   @TempDir static Path data;
   private static MusterCluster cluster;
 
   @BeforeAll
-  static void create() {
+  static void create() throws IOException {
     cluster = new MusterCluster(3, data, Path.of("target", "cluster-logs", "ZooKeeperIT"));
     cluster.nodes().forEach(node -> node.set("muster.zookeeper.read-only-mode", "true"));
+    Path jaas = Files.writeString(data.resolve("jaas.conf"), JAAS);
+    cluster.nodes().forEach(node -> node.set("muster.zookeeper.sasl.jaas-file", jaas.toString()));
   }
 
   /** All nodes run, also those that the test before has killed. */
@@ -148,6 +163,47 @@ class ZooKeeperIT {
 
   private static Set<String> names(int count) {
     return IntStream.range(0, count).mapToObj("%05d"::formatted).collect(Collectors.toSet());
+  }
+
+  @Test
+  void curatorAuthenticatesAndTracksTheEnsembleOnEveryNode() throws Exception {
+    Configuration.setConfiguration(
+        Configuration.getInstance(
+            "JavaLoginConfig", new URIParameter(data.resolve("jaas.conf").toUri())));
+    try {
+      for (MusterProcess node : cluster.nodes()) {
+        String address = "127.0.0.1:" + node.zooKeeperPort();
+        try (CuratorFramework client = saslCurator(address)) {
+          client.start();
+          String path =
+              client
+                  .create()
+                  .withMode(CreateMode.EPHEMERAL_SEQUENTIAL)
+                  .withACL(Ids.CREATOR_ALL_ACL)
+                  .forPath("/sasl-");
+          assertEquals(new Id("sasl", "ann"), client.getACL().forPath(path).get(0).getId());
+          Await.until(
+              PATIENCE, () -> "the member list", () -> client.getConfig().forEnsemble().length > 0);
+          var config = new Properties();
+          config.load(new ByteArrayInputStream(client.getConfig().forEnsemble()));
+          assertEquals(Set.of(1L, 2L, 3L), new QuorumMaj(config).getVotingMembers().keySet());
+          assertEquals(address, client.getZookeeperClient().getCurrentConnectionString());
+        }
+      }
+    } finally {
+      Configuration.setConfiguration(null);
+    }
+  }
+
+  private static CuratorFramework saslCurator(String address) {
+    var config = new ZKClientConfig();
+    config.setProperty(ZKClientConfig.LOGIN_CONTEXT_NAME_KEY, "Ann");
+    config.setProperty("zookeeper.fips-mode", "false");
+    return CuratorFrameworkFactory.builder()
+        .connectString(address)
+        .zkClientConfig(config)
+        .retryPolicy(new RetryForever(100))
+        .build();
   }
 
   @Test

@@ -94,6 +94,9 @@ final class FourLetterWords {
     if (status.members().size() <= 1) {
       return "standalone";
     }
+    if (!status.voters().contains(status.node())) {
+      return "observer";
+    }
     return status.isLeader() ? "leader" : "follower";
   }
 
@@ -181,16 +184,17 @@ final class FourLetterWords {
     if (members <= 1) {
       return values;
     }
-    values.put("quorum_size", members); // ZooKeeper reports the voters, not the majority
+    values.put(
+        "quorum_size", status.voters().size()); // ZooKeeper reports the voters, not the majority
     if (status.isLeader()) {
-      long followers =
-          status.members().stream().filter(ClusterStatus.Member::reachable).count() - 1;
+      long followers = status.reachableVoters() - 1L;
+      long reachable = status.members().stream().filter(ClusterStatus.Member::reachable).count();
       values.put("learners", members - 1);
       values.put("followers", followers);
       values.put("synced_followers", followers);
-      // Exporters expect these. Every member votes, and the leader has no queue for syncs.
+      values.put("synced_observers", reachable - status.reachableVoters());
+      // Exporters expect these. Non-voters count as observers, and syncs have no queue.
       values.put("synced_non_voting_followers", 0);
-      values.put("synced_observers", 0);
       values.put("pending_syncs", 0);
     }
     return values;

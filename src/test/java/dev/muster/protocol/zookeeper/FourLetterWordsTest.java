@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
@@ -114,12 +115,17 @@ class FourLetterWordsTest {
     Map<String, Object> leader = FourLetterWords.ensembleMetrics(status("a"));
     assertEquals(1L, leader.get("followers"));
     assertEquals(1L, leader.get("synced_followers"));
+    assertEquals(1L, leader.get("synced_observers"));
     assertEquals(0, leader.get("pending_syncs"));
   }
 
   private static ClusterStatus status(String node) {
     List<Member> members =
-        List.of(new Member("a", true, 0L), new Member("b", true, 0L), new Member("c", false, null));
-    return new ClusterStatus(node, "a", 1, 0, 0, 0, 0, true, members);
+        List.of(
+            new Member("a", true, 0L),
+            new Member("b", true, 0L),
+            new Member("c", false, null),
+            new Member("replica", true, 0L));
+    return new ClusterStatus(node, "a", 1, 0, 0, 0, 0, true, members, Set.of("a", "b", "c"));
   }
 }

@@ -1,0 +1,96 @@
+package dev.muster.protocol.zookeeper;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.core.Life;
+import dev.muster.core.Reply;
+import dev.muster.duty.Tenure;
+import dev.muster.ledger.ClusterMembership.Member;
+import dev.muster.ledger.ClusterMembership.Role;
+import dev.muster.raft.Await;
+import dev.muster.service.znode.EnsembleConfig;
+import java.io.ByteArrayInputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.curator.framework.imps.EnsembleTracker;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.server.quorum.flexible.QuorumMaj;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class EnsembleConfigTest {
+  private static final Member A = member("127.0.0.1:7801", Role.VOTER);
+  private static final Member B = member("[::1]:7802", Role.VOTER);
+  private static final Member C = member("::1:7803", Role.REPLICA);
+
+  private LocalServer server;
+  private ZooKeeper client;
+  private EnsembleConfig task;
+  private List<Member> members;
+  private long nowMillis;
+
+  private static Member member(String address, Role role) {
+    return new Member(address, address, role, false, true, 0L);
+  }
+
+  @BeforeEach
+  void start() throws Exception {
+    server = new LocalServer();
+    client = server.connect();
+    var claim =
+        new Command.Transact(List.of(), List.of(new Change.Ensure(Tenure.PATH, Life.persistent())));
+    task = new EnsembleConfig(server.ledger, () -> CompletableFuture.completedFuture(members));
+    task.begin(new Tenure(((Reply.Done) server.ledger.submit(claim).join()).revision()));
+  }
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
+
+  /** Changes the members, waits for the client's watch and parses the result as Curator does. */
+  private QuorumMaj change(Member... newMembers) throws Exception {
+    var notified = new AtomicBoolean();
+    client.getConfig(event -> notified.set(true), null);
+    members = List.of(newMembers);
+    Await.until(
+        "the watch fires",
+        () -> {
+          nowMillis += 1_000;
+          task.tick(nowMillis);
+          return notified.get();
+        });
+    var properties = new Properties();
+    properties.load(new ByteArrayInputStream(client.getConfig(false, null)));
+    return new QuorumMaj(properties);
+  }
+
+  @Test
+  void followsTheMembershipWithStableIds() throws Exception {
+    QuorumMaj first = change(A, B);
+    assertEquals(Set.of(1L, 2L), first.getVotingMembers().keySet());
+
+    QuorumMaj second = change(C, B);
+    assertEquals(Map.of(2L, first.getVotingMembers().get(2L)), second.getVotingMembers());
+    assertEquals(
+        "[0:0:0:0:0:0:0:1]:7803:0:observer", second.getObservingMembers().get(3L).toString());
+    assertTrue(second.getVersion() > first.getVersion());
+
+    change(B);
+    assertEquals(0, client.getConfig(false, null).length);
+    assertEquals(3, client.exists("/zookeeper/config", false).getVersion());
+  }
+
+  @Test
+  void givesCuratorNoConnectStringToSwitchTo() throws Exception {
+    assertEquals("", EnsembleTracker.configToConnectionString(change(A, B, C)));
+  }
+}
