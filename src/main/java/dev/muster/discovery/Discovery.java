@@ -117,9 +117,15 @@ public final class Discovery {
           Registration wanted =
               update.apply(
                   node == null ? null : Registration.ofAgent(node, sessionOf(node, state)));
-          policy.checkRegistration(wanted.instance().address(), wanted.checks());
-          return register(key, wanted, null, state);
+          return tryRegister(key, wanted, state);
         });
+  }
+
+  /** Stores a leased or persistent registration derived from a state. Yields null on a conflict. */
+  public CompletableFuture<@Nullable Registered> tryRegister(
+      InstanceKey key, Registration registration, State state) {
+    policy.checkRegistration(registration.instance().address(), registration.checks());
+    return register(key, registration, null, state);
   }
 
   /**
@@ -299,7 +305,7 @@ public final class Discovery {
     var attributes =
         registration.attributes(node, node.attributes(), state, clockMillis.getAsLong());
     boolean sameAttributes = attributes.equals(node.attributes());
-    if (node.data().equals(data) && (registration.agent() == null || sameAttributes)) {
+    if (node.data().equals(data) && (!registration.setsStatus() || sameAttributes)) {
       // Even then the log is asked: what this node has read may be old.
       guards.add(new Guard.Modified(key.path(), node.stat().modifiedRevision()));
     } else {

@@ -20,9 +20,14 @@ import org.pcollections.PSortedMap;
  * @param checks that the cluster shall make of it
  * @param presence what it lasts as long as
  * @param agent null for an instance that registers itself
+ * @param declared null if the status follows only from heartbeats, checks and drains
  */
 public record Registration(
-    Instance instance, List<CheckSpec> checks, Presence presence, @Nullable AgentOptions agent) {
+    Instance instance,
+    List<CheckSpec> checks,
+    Presence presence,
+    @Nullable AgentOptions agent,
+    @Nullable DeclaredStatus declared) {
   /**
    * @throws InvalidInstanceException if a check goes to a port that the instance does not have, or
    *     two are of one id, or nobody could ask for one of the tags
@@ -37,6 +42,11 @@ public record Registration(
     checks =
         CheckSpec.checkAll(
             checks, instance.ports().stream().map(Port::name).collect(Collectors.toSet()));
+  }
+
+  public Registration(
+      Instance instance, List<CheckSpec> checks, Presence presence, @Nullable AgentOptions agent) {
+    this(instance, checks, presence, agent, null);
   }
 
   public Registration(Instance instance, List<CheckSpec> checks, Presence presence) {
@@ -54,11 +64,20 @@ public record Registration(
   }
 
   public Registration with(Presence other) {
-    return new Registration(instance, checks, other, agent);
+    return new Registration(instance, checks, other, agent, declared);
   }
 
   public Registration with(List<CheckSpec> others) {
-    return new Registration(instance, others, presence, agent);
+    return new Registration(instance, others, presence, agent, declared);
+  }
+
+  public Registration with(DeclaredStatus status) {
+    return new Registration(instance, checks, presence, agent, status);
+  }
+
+  /** Returns whether registering can change the status even if the stored data stays the same. */
+  boolean setsStatus() {
+    return agent != null || declared != null;
   }
 
   /**
@@ -73,7 +92,9 @@ public record Registration(
         initialIn(
             InstanceStatus.of(agent == null || before == null ? base : before.attributes()),
             nowMillis);
-    if (agent == null) {
+    if (declared != null) {
+      status = declared.applyTo(status, nowMillis);
+    } else if (agent == null) {
       // This is probably a new process, which has not reported its health yet.
       status =
           status.with(InstanceStatus.HEARTBEAT, Health.PASSING, "registration changed", nowMillis);
@@ -103,7 +124,7 @@ public record Registration(
   /** Returns the guards under which the result of {@link #attributes} is still valid. */
   List<Guard> guards(InstanceKey key, @Nullable Node before, State state) {
     List<Guard> guards = new ArrayList<>(hosts().map(host -> Hosts.asSeen(state, host)).toList());
-    if (agent != null && before != null) {
+    if (setsStatus() && before != null) {
       guards.add(new Guard.Modified(key.path(), before.stat().modifiedRevision()));
     }
     return guards;

@@ -3,6 +3,7 @@ package dev.muster.discovery;
 import dev.muster.core.Node;
 import dev.muster.selector.Selector;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,9 @@ public record Selection(
     int spillBelow,
     int subset,
     String client) {
+  /** Selects every instance, whatever its health. */
+  public static final Selection ALL =
+      new Selection(null, Collections.emptySortedSet(), Selector.all(), null, null, 0, 0, "");
 
   /**
    * Where a consumer is.

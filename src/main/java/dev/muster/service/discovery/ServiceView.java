@@ -53,6 +53,19 @@ public final class ServiceView extends CatalogView {
     return node == null ? Set.of() : InstanceKey.instances(node).keySet();
   }
 
+  public ServiceSettings settings() {
+    return ServiceSettings.of(node);
+  }
+
+  /** Returns a time at or after the latest change or removal of the settings. */
+  public long settingsModifiedMillis() {
+    Node settings = ServiceSettings.node(node);
+    if (settings != null) {
+      return settings.stat().modifiedMillis();
+    }
+    return node == null ? 0 : node.stat().childrenMillis();
+  }
+
   /** Returns the mass-failure protection that is in effect, if any. */
   public @Nullable Protection protection() {
     return node == null ? null : Protection.of(node);

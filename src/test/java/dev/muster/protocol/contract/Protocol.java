@@ -9,6 +9,7 @@ enum Protocol {
   APOLLO,
   REST,
   TREE,
+  EUREKA,
   ZOOKEEPER,
   DNS;
 
@@ -33,7 +34,7 @@ enum Protocol {
       case REST -> true;
       case TREE -> capability == Capability.CONFIG || capability == Capability.RATE_LIMIT;
       case ZOOKEEPER -> capability == Capability.CONFIG || capability == Capability.ROUTING;
-      case DNS -> capability == Capability.ROUTING;
+      case DNS, EUREKA -> capability == Capability.ROUTING;
     };
   }
 
@@ -43,6 +44,7 @@ enum Protocol {
       case APOLLO -> new ApolloClient(login);
       case REST -> new RestClient(login);
       case TREE -> new TreeClient(login);
+      case EUREKA -> new EurekaClient(login);
       case ZOOKEEPER -> new ZooKeeperClient(login);
       case DNS -> new DnsClient(login);
     };

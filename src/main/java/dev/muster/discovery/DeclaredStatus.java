@@ -1,0 +1,22 @@
+package dev.muster.discovery;
+
+import java.util.Objects;
+
+/**
+ * A status that is stored atomically with a registration, so that no consumer sees one without the
+ * other.
+ */
+public record DeclaredStatus(Health health, String reason, boolean draining) {
+  InstanceStatus applyTo(InstanceStatus status, long nowMillis) {
+    InstanceStatus changed =
+        status
+            .with(InstanceStatus.HEARTBEAT, health, reason, nowMillis)
+            .withDraining(
+                draining
+                    ? Objects.requireNonNullElse(status.drainingSinceMillis(), nowMillis)
+                    : null);
+    // Mass-failure protection is for instances that are silent, not for those that report a
+    // failure.
+    return health == Health.CRITICAL ? changed.withKept(null) : changed;
+  }
+}

@@ -1,0 +1,146 @@
+package dev.muster.protocol.eureka;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.service.ServiceException;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * A registration as Eureka models it.
+ *
+ * @param dataCenter the metadata of an Amazon data center
+ */
+record InstanceInfo(
+    Map<Field, String> fields, Map<String, String> metadata, Map<String, String> dataCenter) {
+  /** Names a Java class in Eureka's JSON. It is never a metadata key. */
+  static final String TYPE_MARKER = "@class";
+
+  private static final Map<Field, String> DEFAULTS =
+      Map.of(
+          Field.STATUS,
+          Status.UP.name(),
+          Field.OVERRIDE,
+          Status.UNKNOWN.name(),
+          Field.PORT,
+          "7001",
+          Field.PORT_ENABLED,
+          "true",
+          Field.SECURE_PORT,
+          "7002",
+          Field.SECURE_PORT_ENABLED,
+          "false",
+          Field.COUNTRY_ID,
+          "1",
+          Field.DATA_CENTER,
+          "MyOwn",
+          Field.RENEWAL_SECONDS,
+          "30",
+          Field.LEASE_SECONDS,
+          "90");
+
+  /** Returns a mutable copy of the values that Eureka assumes for missing fields. */
+  static Map<Field, String> defaults() {
+    return new EnumMap<>(DEFAULTS);
+  }
+
+  /** Reads and validates a registration request. Unknown fields are ignored. */
+  static InstanceInfo parse(String app, JsonNode document) {
+    JsonNode json = document.path("instance");
+    if (!json.isObject()) {
+      throw ServiceException.invalidField("instance", "must be an object");
+    }
+    for (String required : List.of("hostName", "ipAddr", "app")) {
+      if (scalar(json, required).isEmpty()) {
+        throw ServiceException.invalidField(required, "is required");
+      }
+    }
+    if (!scalar(json, "app").equalsIgnoreCase(app)) {
+      throw ServiceException.invalidField("app", "must match the application in the URL");
+    }
+    Map<String, String> dataCenter =
+        scalar(json, Field.DATA_CENTER.path).equals("Amazon")
+            ? metadata(json.path("dataCenterInfo"))
+            : Map.of();
+    Map<Field, String> fields = defaults();
+    fields.put(Field.INSTANCE_ID, dataCenter.getOrDefault("instance-id", scalar(json, "hostName")));
+    fields.put(Field.DIRTY_MILLIS, "0");
+    fields.put(Field.OVERRIDE, scalar(json, "overriddenstatus"));
+    for (Field field : Field.values()) {
+      String value = scalar(json, field.path);
+      if (value.isEmpty() || (value.equals("0") && field.path.startsWith("leaseInfo."))) {
+        continue;
+      }
+      if (!field.syntax.accepts(value)) {
+        throw ServiceException.invalidField(field.path, "must be " + field.syntax.description);
+      }
+      fields.put(field, value);
+    }
+    return new InstanceInfo(fields, metadata(json), dataCenter);
+  }
+
+  /** Finds a value that may be written as an attribute ({@code @name}) or as text ({@code $}). */
+  private static String scalar(JsonNode json, String path) {
+    JsonNode found = json;
+    for (String name : path.split("\\.", -1)) {
+      found = found.path(found.has(name) ? name : "@" + name);
+    }
+    return (found.isObject() ? found.path("$") : found).asText("").strip();
+  }
+
+  private static Map<String, String> metadata(JsonNode parent) {
+    Map<String, String> metadata = new TreeMap<>();
+    for (var entry : parent.path("metadata").properties()) {
+      if (entry.getValue().isContainerNode()) {
+        throw ServiceException.invalidField("metadata", "must have only scalar values");
+      }
+      if (!entry.getValue().isNull()) {
+        metadata.put(entry.getKey(), entry.getValue().asText());
+      }
+    }
+    return metadata;
+  }
+
+  String text(Field field) {
+    return fields.getOrDefault(field, "");
+  }
+
+  int number(Field field) {
+    return Integer.parseInt(text(field));
+  }
+
+  boolean flag(Field field) {
+    return Boolean.parseBoolean(text(field));
+  }
+
+  Status status(Field field) {
+    return Status.find(text(field)).orElse(Status.UNKNOWN);
+  }
+
+  /** Returns whether the instance registered through the Eureka API. */
+  boolean isFromEureka() {
+    return fields.containsKey(Field.DIRTY_MILLIS);
+  }
+
+  /** Returns when the client last changed its registration, or 0 if it did not say. */
+  long dirtyMillis() {
+    return Long.parseLong(fields.getOrDefault(Field.DIRTY_MILLIS, "0"));
+  }
+
+  boolean isOlderThan(long otherDirtyMillis) {
+    return dirtyMillis() != 0 && dirtyMillis() < otherDirtyMillis;
+  }
+
+  InstanceInfo with(Field field, Status value) {
+    Map<Field, String> changed = new EnumMap<>(fields);
+    changed.put(field, value.name());
+    return new InstanceInfo(changed, metadata, dataCenter);
+  }
+
+  InstanceInfo plusMetadata(Map<String, String> entries) {
+    Map<String, String> merged = new TreeMap<>(metadata);
+    merged.putAll(entries);
+    return new InstanceInfo(fields, merged, dataCenter);
+  }
+}

@@ -1,0 +1,179 @@
+package dev.muster.protocol.eureka;
+
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.Instance;
+import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.Port;
+import dev.muster.service.discovery.InstanceView;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts between Eureka's instances and Muster's. A Eureka field is stored as metadata only if it
+ * cannot be derived from the rest of the instance.
+ */
+final class InstanceMapping {
+  private static final Pattern WEIGHT = Pattern.compile("[1-9]\\d{0,8}");
+  private static final String DATA_CENTER_PREFIX = "eureka.dataCenterInfo.metadata.";
+
+  private InstanceMapping() {}
+
+  static String service(String app) {
+    return app.toLowerCase(Locale.ROOT);
+  }
+
+  static String app(String service) {
+    return service.toUpperCase(Locale.ROOT);
+  }
+
+  /** Returns the id itself or, if Muster does not allow it, a UUID derived from it. */
+  static String id(String instanceId) {
+    return DiscoveryLimits.isName(instanceId)
+        ? instanceId
+        : UUID.nameUUIDFromBytes(instanceId.getBytes(StandardCharsets.UTF_8)).toString();
+  }
+
+  static Instance toMuster(InstanceKey key, InstanceInfo info, @Nullable Long ttlMillis) {
+    SortedMap<String, String> metadata = new TreeMap<>(info.metadata());
+    metadata.keySet().removeIf(InstanceMapping::isReserved);
+    if (info.flag(Field.SECURE_PORT_ENABLED)) {
+      metadata.putIfAbsent("secure", "true");
+    }
+    Map<Field, String> derived =
+        derive(key.service(), key.id(), instance(info, metadata), ttlMillis);
+    info.fields()
+        .forEach(
+            (field, value) -> {
+              if (!value.equals(derived.get(field))) {
+                metadata.put(field.metadataKey, value);
+              }
+            });
+    info.dataCenter().forEach((name, value) -> metadata.put(DATA_CENTER_PREFIX + name, value));
+    return instance(info, metadata);
+  }
+
+  /** Converts an instance of any protocol. Malformed {@code eureka.*} metadata is ignored. */
+  static InstanceInfo toEureka(String service, InstanceView view) {
+    Instance instance = view.instance();
+    Map<Field, String> fields = derive(service, view.id(), instance, view.ttlMillis());
+    for (Field field : Field.values()) {
+      String value = instance.metadata().get(field.metadataKey);
+      if (value != null
+          && field.syntax.accepts(value)
+          && (field != Field.INSTANCE_ID || id(value).equals(view.id()))) {
+        fields.put(field, value);
+      }
+    }
+    Map<String, String> metadata = new TreeMap<>();
+    Map<String, String> dataCenter = new TreeMap<>();
+    instance
+        .metadata()
+        .forEach(
+            (key, value) -> {
+              if (key.startsWith(DATA_CENTER_PREFIX)) {
+                dataCenter.put(key.substring(DATA_CENTER_PREFIX.length()), value);
+              } else if (!isReserved(key)) {
+                metadata.put(key, value);
+              }
+            });
+    dataCenter.keySet().removeAll(Set.of("", InstanceInfo.TYPE_MARKER));
+    // Spring Cloud LoadBalancer reads the zone and the weight from metadata.
+    if (instance.zone() != null) {
+      metadata.putIfAbsent("zone", instance.zone());
+    }
+    if (instance.version() != null) {
+      metadata.putIfAbsent("version", instance.version());
+    }
+    if (instance.weight() != weight(metadata)) {
+      metadata.put("weight", Integer.toString(instance.weight()));
+    }
+    return new InstanceInfo(fields, metadata, dataCenter);
+  }
+
+  private static boolean isReserved(String key) {
+    return key.equals(InstanceInfo.TYPE_MARKER)
+        || key.startsWith(DATA_CENTER_PREFIX)
+        || Arrays.stream(Field.values()).anyMatch(field -> field.metadataKey.equals(key));
+  }
+
+  private static Map<Field, String> derive(
+      String service, String id, Instance instance, @Nullable Long ttlMillis) {
+    Map<Field, String> fields = InstanceInfo.defaults();
+    fields.put(Field.INSTANCE_ID, id);
+    fields.put(Field.HOST_NAME, instance.address());
+    fields.put(Field.IP_ADDRESS, instance.address());
+    fields.put(Field.VIP, service);
+    fields.put(Field.SECURE_VIP, service);
+    Integer secure = instance.port("https");
+    if (secure == null && Boolean.parseBoolean(instance.metadata().get("secure"))) {
+      secure = instance.port();
+    }
+    int plain = Objects.requireNonNullElse(instance.port("http"), instance.port());
+    fields.put(Field.PORT, Integer.toString(plain));
+    fields.put(Field.PORT_ENABLED, Boolean.toString(secure == null || secure != plain));
+    fields.put(Field.SECURE_PORT, secure == null ? "443" : secure.toString());
+    fields.put(Field.SECURE_PORT_ENABLED, Boolean.toString(secure != null));
+    if (ttlMillis != null) {
+      fields.put(Field.LEASE_SECONDS, Long.toString(ttlMillis / 1_000));
+    }
+    return fields;
+  }
+
+  private static Instance instance(InstanceInfo info, SortedMap<String, String> metadata) {
+    int port = info.number(Field.PORT);
+    List<Port> ports = new ArrayList<>();
+    if (info.flag(Field.SECURE_PORT_ENABLED)) {
+      int secure = info.number(Field.SECURE_PORT);
+      ports.add(new Port("https", secure, "https"));
+      if (info.flag(Field.PORT_ENABLED) && port != secure && port != 0) {
+        ports.add(new Port("http", port, "http"));
+      }
+      port = secure;
+    }
+    String zone =
+        metadata.getOrDefault("zone", info.dataCenter().getOrDefault("availability-zone", ""));
+    String version = metadata.getOrDefault("version", "");
+    boolean hasVersion =
+        !version.isEmpty()
+            && version.getBytes(StandardCharsets.UTF_8).length <= DiscoveryLimits.VERSION_BYTES_MAX;
+    return new Instance(
+        address(info, port),
+        port,
+        ports,
+        weight(metadata),
+        Instance.isPlace(zone) ? zone : null,
+        null,
+        hasVersion ? version : null,
+        Collections.emptySortedSet(),
+        metadata);
+  }
+
+  /** Prefers the IP address, but some clients send a wildcard or scoped one. */
+  private static String address(InstanceInfo info, int port) {
+    try {
+      return Instance.of(info.text(Field.IP_ADDRESS), port).address();
+    } catch (InvalidInstanceException unusable) {
+      return info.text(Field.HOST_NAME);
+    }
+  }
+
+  private static int weight(Map<String, String> metadata) {
+    String weight = metadata.getOrDefault("weight", "");
+    return WEIGHT.matcher(weight).matches()
+        ? Math.min(Integer.parseInt(weight), DiscoveryLimits.WEIGHT_MAX)
+        : DiscoveryLimits.WEIGHT_DEFAULT;
+  }
+}

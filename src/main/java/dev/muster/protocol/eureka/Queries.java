@@ -1,0 +1,191 @@
+package dev.muster.protocol.eureka;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.muster.access.Verb;
+import dev.muster.core.Bytes;
+import dev.muster.discovery.Selection;
+import dev.muster.memory.Heap;
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.ResponseCache;
+import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.service.Addresses;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import dev.muster.service.discovery.CatalogService;
+import dev.muster.service.discovery.InstanceView;
+import dev.muster.service.discovery.ServiceSet;
+import dev.muster.service.discovery.ServiceView;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The endpoints that consumers read. */
+@Singleton
+class Queries {
+  private final CatalogService catalog;
+  private final ResponseCache responses;
+  private final long bytesMax = Math.min(Heap.EUREKA_REGISTRY_BYTES, 1 << 30);
+  private final Cache<String, Registry> registries =
+      Caffeine.newBuilder()
+          .executor(Runnable::run)
+          .expireAfterAccess(Duration.ofMillis(Registry.RETENTION_MILLIS))
+          .maximumWeight(bytesMax)
+          .weigher((String namespace, Registry registry) -> (int) registry.bytes())
+          .build();
+
+  Queries(CatalogService catalog, ResponseCache responses) {
+    this.catalog = catalog;
+    this.responses = responses;
+  }
+
+  Uni<HttpResult> applications(Exchange exchange) {
+    return fromRegistry(exchange, Registry::full);
+  }
+
+  Uni<HttpResult> delta(Exchange exchange) {
+    return fromRegistry(exchange, Registry::delta);
+  }
+
+  Uni<HttpResult> vip(Exchange exchange, Function<ListedInstance, String> addresses) {
+    String vip = exchange.path("vip");
+    return fromRegistry(
+        exchange,
+        (registry, encoding) -> {
+          Registry.Snapshot snapshot = registry.snapshot();
+          return cached(
+              exchange,
+              snapshot,
+              () -> {
+                List<ListedInstance> found =
+                    snapshot.instances().values().stream()
+                        .filter(
+                            instance ->
+                                Arrays.asList(addresses.apply(instance).split(",", -1))
+                                    .contains(vip))
+                        .toList();
+                return Documents.applications(snapshot.version(), found, found);
+              });
+        });
+  }
+
+  Uni<HttpResult> application(Exchange exchange) {
+    String app = InstanceMapping.app(exchange.path("app"));
+    return read(
+        exchange,
+        scope(exchange, app),
+        services -> {
+          List<ServiceView> named = named(services, app).toList();
+          if (named.isEmpty()) {
+            throw new ServiceException(
+                ErrorCode.UNKNOWN_SERVICE, "The application has no instances.");
+          }
+          Object source = named.size() == 1 ? named.get(0).identity() : services.identity();
+          return cached(exchange, source, () -> Documents.application(app, list(named)));
+        });
+  }
+
+  /** Finds an instance in one application, or in any if {@code app} is null. */
+  Uni<HttpResult> instance(Exchange exchange, @Nullable String app) {
+    String id = InstanceMapping.id(exchange.path("id"));
+    return read(
+        exchange,
+        scope(exchange, app),
+        services ->
+            named(services, app)
+                .filter(service -> service.ids().contains(id))
+                .flatMap(
+                    service ->
+                        service
+                            .select(Selection.ALL)
+                            .filter(view -> view.id().equals(id))
+                            .map(view -> ListedInstance.of(service.name(), view)))
+                .findFirst()
+                .map(Documents::instance)
+                .map(Encoding.accepted(exchange)::fromJson)
+                .orElseThrow(Registrations::unknownInstance));
+  }
+
+  private Collection<ListedInstance> list(List<ServiceView> services) {
+    Map<String, ListedInstance> instances = new LinkedHashMap<>();
+    long bytes = 0;
+    for (ServiceView service : services) {
+      for (InstanceView view : service.select(Selection.ALL).toList()) {
+        bytes +=
+            instances
+                .computeIfAbsent(view.id(), id -> ListedInstance.of(service.name(), view))
+                .json()
+                .length();
+        if (bytes > bytesMax) {
+          throw Registry.tooLarge();
+        }
+      }
+    }
+    return instances.values();
+  }
+
+  /**
+   * Returns the service to read, or null for all. Eureka names ignore case, so all services are
+   * searched if the caller has permission.
+   */
+  private static @Nullable String scope(Exchange exchange, @Nullable String app) {
+    return app == null || exchange.call().may(Verb.READ, Addresses.services(exchange.namespace()))
+        ? null
+        : InstanceMapping.service(app);
+  }
+
+  private static Stream<ServiceView> named(ServiceSet services, @Nullable String app) {
+    return services.services().stream()
+        .filter(
+            service -> (app == null || service.name().equalsIgnoreCase(app)) && service.size() > 0);
+  }
+
+  private byte[] cached(Exchange exchange, Object source, Supplier<byte[]> json) {
+    Encoding encoding = Encoding.accepted(exchange);
+    return responses.bytes(
+        encoding + exchange.context().request().path(),
+        source,
+        () -> encoding.fromJson(json.get()));
+  }
+
+  private Uni<HttpResult> fromRegistry(
+      Exchange exchange, BiFunction<Registry, Encoding, byte[]> body) {
+    return read(
+        exchange,
+        null,
+        services -> {
+          Registry registry =
+              registries.get(
+                  exchange.namespace(),
+                  namespace -> new Registry(System::currentTimeMillis, bytesMax));
+          registry.refresh(services);
+          registries.put(exchange.namespace(), registry); // Updates its weight.
+          return body.apply(registry, Encoding.accepted(exchange));
+        });
+  }
+
+  private Uni<HttpResult> read(
+      Exchange exchange, @Nullable String service, Function<ServiceSet, byte[]> body) {
+    String type = Encoding.accepted(exchange).mediaType;
+    return catalog
+        .services(
+            exchange.call(),
+            exchange.namespace(),
+            service,
+            ReadOptions.LOCAL,
+            services -> Observation.of(services.version(), () -> body.apply(services)).slowIf(true))
+        .map(result -> HttpResult.of(200).withContent(type, Bytes.wrap(result.get())));
+  }
+}

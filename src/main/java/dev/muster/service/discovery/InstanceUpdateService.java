@@ -1,0 +1,118 @@
+package dev.muster.service.discovery;
+
+import dev.muster.core.Node;
+import dev.muster.core.State;
+import dev.muster.discovery.DeclaredStatus;
+import dev.muster.discovery.Discovery;
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.Draining;
+import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.Registration;
+import dev.muster.discovery.check.AddressPolicy;
+import dev.muster.ledger.Ledger;
+import dev.muster.ledger.RetryLoop;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Writes that depend on the stored instance. The caller needs no permission to read it. */
+@Singleton
+public class InstanceUpdateService {
+  private final Ledger ledger;
+  private final Discovery discovery;
+  private final Draining draining;
+  private final AddressPolicy policy;
+
+  InstanceUpdateService(
+      Ledger ledger, Discovery discovery, Draining draining, AddressPolicy policy) {
+    this.ledger = ledger;
+    this.discovery = discovery;
+    this.draining = draining;
+    this.policy = policy;
+  }
+
+  /** What to do with an instance. */
+  public sealed interface Update {
+    /** Stores a leased or persistent registration and its status in one revision. */
+    record Store(Registration registration, DeclaredStatus status) implements Update {}
+
+    /** Starts or cancels a drain, and leaves the rest alone. */
+    record Drain(boolean draining) implements Update {}
+  }
+
+  /**
+   * Reads an instance and updates it, retrying if it changes in between.
+   *
+   * @param decide receives null if the instance is not registered
+   */
+  public Uni<Versioned<InstanceKey>> update(
+      Call call, Action action, InstanceKey key, Function<@Nullable InstanceView, Update> decide) {
+    return call.perform(action, ServiceKey.addressOf(key))
+        .submit(
+            () ->
+                RetryLoop.<Long>run(
+                    DiscoveryLimits.ATTEMPTS_MAX,
+                    () ->
+                        new ServiceException(
+                            ErrorCode.CONTENTION, "The instance keeps changing. Try again."),
+                    () ->
+                        ledger
+                            .fresh()
+                            .thenCompose(
+                                state -> attempt(key, decide.apply(find(state, key)), state))),
+            revision -> Versioned.at(revision, key));
+  }
+
+  /** Renews an instance's lease, unless it is persistent, and returns the instance. */
+  public Uni<Versioned<InstanceView>> renew(Call call, InstanceKey key) {
+    return call.perform(Action.INSTANCE_PUT, ServiceKey.addressOf(key))
+        .submit(
+            () -> {
+              State state = ledger.local();
+              InstanceView known = find(state, key);
+              return known != null && known.session() == null
+                  ? CompletableFuture.completedFuture(state)
+                  : discovery.renew(key).thenApply(renewed -> ledger.local());
+            },
+            state ->
+                Versioned.at(
+                    state.revision(),
+                    Optional.ofNullable(find(state, key))
+                        .orElseThrow(() -> CatalogService.unknownInstance(key))));
+  }
+
+  /** Returns whether this server may run the registration's health checks. */
+  public boolean allowsChecks(Registration registration) {
+    try {
+      policy.checkRegistration(registration.instance().address(), registration.checks());
+      return true;
+    } catch (InvalidInstanceException denied) {
+      return false;
+    }
+  }
+
+  /** Returns the revision of the change, or null after a conflict. */
+  private CompletableFuture<@Nullable Long> attempt(InstanceKey key, Update update, State state) {
+    if (update instanceof Update.Store store) {
+      return discovery
+          .tryRegister(key, store.registration.with(store.status), state)
+          .thenApply(done -> done == null ? null : done.revision());
+    }
+    return (((Update.Drain) update).draining ? draining.begin(key) : draining.end(key))
+        .thenApply(Draining.Drain::revision);
+  }
+
+  private static @Nullable InstanceView find(State state, InstanceKey key) {
+    Node node = state.tree().find(key.path());
+    return node == null ? null : InstanceView.asRegistered(state, key.id(), node);
+  }
+}

@@ -1,0 +1,13 @@
+package dev.muster.service.discovery;
+
+import dev.muster.core.State;
+import dev.muster.discovery.InstanceKey;
+
+/** Gives tests a view of the catalog without a call. */
+public final class ServiceSets {
+  private ServiceSets() {}
+
+  public static ServiceSet of(State state, String namespace) {
+    return new ServiceSet(state, InstanceKey.namespacePath(namespace));
+  }
+}
