@@ -18,6 +18,7 @@
     <module>consul</module>
     <module>kafka</module>
     <module>dubbo</module>
+    <module>eureka</module>
     <module>hadoop</module>
     <module>hbase</module>
   </modules>

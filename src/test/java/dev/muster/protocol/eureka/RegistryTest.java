@@ -83,6 +83,19 @@ class RegistryTest {
   }
 
   @Test
+  void aLargeNamespaceIsRefreshedOncePerInterval() {
+    for (int i = 0; i < 64; i++) {
+      eureka.register("i" + i, "'metadata':{'padding':'" + "x".repeat(1_024) + "'}");
+    }
+    nowMillis += 2 * Registry.RETENTION_MILLIS;
+    Registry node = refreshed(node());
+    eureka.register("a", "");
+    assertEquals(List.of(), changes(node));
+    nowMillis += Registry.REFRESH_MILLIS;
+    assertEquals(List.of("a ADDED"), changes(node));
+  }
+
+  @Test
   void staysWithinItsMemoryLimit() {
     eureka.register("a", "");
     Registry node = new Registry(() -> nowMillis, refreshed(node()).bytes());
