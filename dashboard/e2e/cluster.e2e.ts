@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { freePort } from "./muster";
 import { Stage } from "./stage";
 
 const stage = Stage.of(3);
@@ -19,6 +20,41 @@ test("every member tells how it does, and that it has the same state", async () 
   await expect.poll(() => digests.textContent()).not.toBe(before);
   await page.getByText("n1, n2 and n3 have the same state").waitFor();
   visitor.expectNoComplaints();
+});
+
+test("an administrator adds and removes a learner and transfers leadership", async () => {
+  const visitor = await stage.visitor();
+  const { page } = visitor;
+  const dialog = page.getByRole("dialog");
+  await visitor.go("/cluster");
+  await page.getByRole("button", { name: "Add member" }).click();
+  await dialog.getByRole("textbox", { name: "Name" }).fill("n4");
+  await dialog
+    .getByRole("textbox", { name: "Cluster address" })
+    .fill(`127.0.0.1:${await freePort()}`);
+  await visitor.inspect("cluster-add-member");
+  await dialog.getByRole("button", { name: "Add", exact: true }).click();
+  const learner = page.getByRole("row", { name: /n4 unreachable learner/ });
+  await learner.waitFor();
+  await page.getByText("3 of 3").waitFor();
+
+  await page.getByRole("button", { name: "Promote n4" }).click();
+  const rejected = page.waitForResponse("**/n4/promote");
+  await dialog.getByRole("button", { name: "Promote" }).click();
+  const { detail } = (await (await rejected).json()) as { detail: string };
+  await dialog.getByText(detail).waitFor();
+  await dialog.getByRole("button", { name: "Cancel" }).click();
+
+  await page.getByRole("button", { name: "Remove n4" }).click();
+  await dialog.getByRole("textbox").fill("n4");
+  await dialog.getByRole("button", { name: "Remove" }).click();
+  await dialog.waitFor({ state: "detached" });
+  await learner.waitFor({ state: "detached" });
+
+  const next = (await stage.muster.call("GET", "cluster")).leader === "n1" ? "n2" : "n1";
+  await page.getByRole("button", { name: `Make leader ${next}` }).click();
+  await dialog.getByRole("button", { name: "Transfer" }).click();
+  await page.getByRole("row", { name: new RegExp(`^${next} (this node )?leader`) }).waitFor();
 });
 
 test("the data budget is set for the whole cluster", async () => {

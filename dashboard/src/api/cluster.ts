@@ -62,10 +62,16 @@ export interface Quorum {
   readonly spare: number;
 }
 
+/** Returns the members that count toward the quorum. */
+export function votersOf(status: ClusterStatus) {
+  return status.members.filter(({ role }) => role === "voter");
+}
+
 export function quorumOf(status: ClusterStatus): Quorum {
+  const voters = votersOf(status);
   return {
-    members: status.members.length,
-    reachable: status.members.filter((member) => member.reachable).length,
+    members: voters.length,
+    reachable: voters.filter((member) => member.reachable).length,
     needed: status.quorum,
     spare: status.failuresTolerated,
   };

@@ -1,9 +1,20 @@
-import { Label } from "@patternfly/react-core";
+import { Button, Label } from "@patternfly/react-core";
 import { Table, Tbody, Td, Th, Thead, Tr } from "@patternfly/react-table";
+import { useState, type ComponentType } from "react";
 import { LAG_MAX, type ClusterStatus, type NodeFigures } from "../api/cluster";
+import { useCan } from "../api/permissions";
+import { Allowed } from "../ui/Allowed";
 import { bytes, counted, whole } from "../ui/numbers";
 import { duration, useNow } from "../ui/time";
+import {
+  AddMember,
+  PromoteMember,
+  RemoveMember,
+  TransferLeadership,
+  type MemberDialogProps,
+} from "./MemberDialogs";
 
+type Dialog = ComponentType<MemberDialogProps>;
 type Member = ClusterStatus["members"][number];
 
 /**
@@ -11,57 +22,101 @@ type Member = ClusterStatus["members"][number];
  * each child of a cell gets a line and the whole width, hence the spans.
  */
 export function Members({ status }: { status: ClusterStatus }) {
+  const canChange = useCan("admin", "/cluster") && status.members.length > 1;
+  const [open, setOpen] = useState<{ Dialog: Dialog; name: string }>();
+  const action = (text: string, Dialog: Dialog, { name }: Member) => (
+    <Button
+      variant="link"
+      isInline
+      isDanger={Dialog === RemoveMember}
+      aria-label={`${text} ${name}`}
+      onClick={() => setOpen({ Dialog, name })}
+    >
+      {text}
+    </Button>
+  );
   return (
-    <Table aria-label="Members" variant="compact" gridBreakPoint="grid-lg">
-      <Thead>
-        <Tr>
-          <Th>Name</Th>
-          <Th>Role</Th>
-          <Th>Lag</Th>
-          <Th>Applied</Th>
-          <Th>Log</Th>
-          <Th>Snapshot</Th>
-          <Th>Free disk</Th>
-          <Th>Version</Th>
-          <Th>Uptime</Th>
-        </Tr>
-      </Thead>
-      <Tbody>
-        {status.members.map((member) => {
-          const own = status.all?.nodes.find(({ name }) => name === member.name);
-          return (
-            <Tr key={member.name}>
-              <Td dataLabel="Name">
-                <span>
-                  {member.name}{" "}
-                  {member.name === status.node && <span className="muster-subtle">this node</span>}
-                </span>
-              </Td>
-              <Td dataLabel="Role">
-                <span>
-                  <Role member={member} own={own} />
-                </span>
-              </Td>
-              {own ? (
-                <Own node={own} />
-              ) : (
-                <Td dataLabel="Lag" colSpan={7} className="muster-subtle">
-                  {status.all === undefined ? "…" : "no response"}
+    <>
+      <Table aria-label="Members" variant="compact" gridBreakPoint="grid-lg">
+        <Thead>
+          <Tr>
+            <Th>Name</Th>
+            <Th>Role</Th>
+            <Th>Lag</Th>
+            <Th>Applied</Th>
+            <Th>Log</Th>
+            <Th>Snapshot</Th>
+            <Th>Free disk</Th>
+            <Th>Version</Th>
+            <Th>Uptime</Th>
+            {canChange && <Th screenReaderText="Actions" />}
+          </Tr>
+        </Thead>
+        <Tbody>
+          {status.members.map((member) => {
+            const own = status.all?.nodes.find(({ name }) => name === member.name);
+            return (
+              <Tr key={member.name}>
+                <Td dataLabel="Name">
+                  <span title={member.address}>
+                    {member.name}{" "}
+                    {member.name === status.node && (
+                      <span className="muster-subtle">this node</span>
+                    )}
+                  </span>
                 </Td>
-              )}
-            </Tr>
-          );
-        })}
-      </Tbody>
-    </Table>
+                <Td dataLabel="Role">
+                  <span>
+                    <Role member={member} own={own} />
+                  </span>
+                </Td>
+                {own ? (
+                  <Own node={own} />
+                ) : (
+                  <Td dataLabel="Lag" colSpan={7} className="muster-subtle">
+                    {status.all === undefined ? "…" : "no response"}
+                  </Td>
+                )}
+                {canChange && (
+                  <Td dataLabel="Actions">
+                    <span className="muster-actions">
+                      {member.role === "learner" && action("Promote", PromoteMember, member)}
+                      {member.role === "voter" &&
+                        member.reachable &&
+                        !member.leader &&
+                        action("Make leader", TransferLeadership, member)}
+                      {action("Remove", RemoveMember, member)}
+                    </span>
+                  </Td>
+                )}
+              </Tr>
+            );
+          })}
+        </Tbody>
+      </Table>
+      <Allowed verb="admin" on="/">
+        <div>
+          <Button variant="secondary" onClick={() => setOpen({ Dialog: AddMember, name: "" })}>
+            Add member
+          </Button>
+        </div>
+      </Allowed>
+      {open && <open.Dialog status={status} name={open.name} onClose={() => setOpen(undefined)} />}
+    </>
   );
 }
 
 function Role({ member, own }: { member: Member; own: NodeFigures | undefined }) {
-  if (!member.reachable) return <Label color="red">unreachable</Label>;
+  const isVoter = member.role === "voter";
+  if (!member.reachable)
+    return <Label color="red">unreachable{!isVoter && ` ${member.role}`}</Label>;
   return (
     <>
-      {member.leader ? <Label color="blue">leader</Label> : <Label>follower</Label>}{" "}
+      {member.leader ? (
+        <Label color="blue">leader</Label>
+      ) : (
+        <Label>{isVoter ? "follower" : member.role}</Label>
+      )}{" "}
       {own?.ready === false && <Label color="orange">not ready</Label>}
     </>
   );

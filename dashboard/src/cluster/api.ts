@@ -1,6 +1,6 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import type { AllNodes } from "../api/cluster";
-import { call, get, type Schemas } from "../api/http";
+import { call, get, type Options, type Schemas } from "../api/http";
 import { every } from "../api/queries";
 import { verdictOf } from "./compare";
 
@@ -21,6 +21,24 @@ export function useSetBudget(seen: Schemas["ClusterSettingsInfo"]) {
       call("PUT", "cluster/settings", { body: { dataBudgetBytes }, ifRevision: seen.revision }),
     onSuccess: () => client.invalidateQueries({ queryKey: ["cluster"] }),
   });
+}
+
+/** Changes the members or the leader, and then reloads the cluster's status. */
+export function useMembership() {
+  const client = useQueryClient();
+  const change = async (method: "PUT" | "POST" | "DELETE", path: string, options: Options = {}) => {
+    await call(method, `cluster/${path}`, options);
+    void client.invalidateQueries({ queryKey: ["cluster"] });
+  };
+  const member = (name: string) => `members/${encodeURIComponent(name)}`;
+  return {
+    add: (name: string, body: Schemas["ClusterMemberBody"]) =>
+      change("PUT", member(name), { body }),
+    promote: (name: string, replace: string) =>
+      change("POST", `${member(name)}/promote`, { query: { replace } }),
+    remove: (name: string) => change("DELETE", member(name)),
+    transfer: (to: string) => change("POST", "leader", { query: { to } }),
+  };
 }
 
 /** While the members are written to they may answer at several positions: then they are asked again. */

@@ -76,7 +76,7 @@ export function First({
               className="item-pick"
               aria-label="Canary strategy"
               value={to.by}
-              onChange={(_, by) => onChange(begin(by as Audience["by"]))}
+              onChange={(_, by) => onChange({ ...to, ...begin(by as Audience["by"]) })}
             >
               {Object.entries(WAYS).map(([by, { name }]) => (
                 <FormSelectOption key={by} value={by} label={name} />
@@ -102,6 +102,14 @@ export function First({
               onChange={(where) => onChange({ ...to, where })}
             />
           )}
+          <Whom
+            label="Health gate"
+            example="cart"
+            meaning="Optional service. Halts the rollout if its canary instances turn unhealthy."
+            value={to.service ?? ""}
+            refused={refused("service")}
+            onChange={(service) => onChange({ ...to, service })}
+          />
         </>
       )}
     </div>

@@ -73,6 +73,11 @@ export function RolloutTab({ id, newest, known }: { id: ItemId; newest: Release;
         </Alert>
       )}
       <Whom rollout={rollout} />
+      {rollout.service && (
+        <p>
+          Health gate: <b>{rollout.service}</b>
+        </p>
+      )}
       <p>
         {counted(applied, "client")} applied the canary, {whole(failed)} failed.{" "}
         {rollout.next !== undefined && rollout.nextAt !== undefined && (

@@ -18,11 +18,13 @@ export interface Audience {
   readonly value: string;
   /** Steps can be of those only whom this selector picks; "" for all. */
   readonly where: string;
+  /** The service whose canary instances must stay healthy. */
+  readonly service?: string;
 }
 
 /** What the server cannot take of an audience, and why. */
 export interface Refusal {
-  readonly of: "value" | "where";
+  readonly of: "value" | "where" | "service";
   readonly why: string;
 }
 
@@ -33,6 +35,7 @@ export function refusalOf(problem: unknown, { by }: Audience): Refusal | undefin
   // Such as `where`, `changes[0].rollout.where` and `rollout.where`.
   const named = [parameter, field, limit].find((name) => typeof name === "string") ?? "";
   const name = named.slice(named.lastIndexOf(".") + 1);
+  if (name === "service") return { of: name, why: problem.message };
   if (name !== by && name !== "where" && !named.includes("rollout.")) return undefined;
   return {
     of: name === "where" && by !== "where" ? "where" : "value",
@@ -41,8 +44,8 @@ export function refusalOf(problem: unknown, { by }: Audience): Refusal | undefin
 }
 
 /** Those who are given it by steps, as a change request says it. */
-export function planOf({ value, where }: Audience): Schemas["PlannedRollout"] {
-  return { steps: value, ...(where.trim() !== "" && { where }) };
+export function planOf({ value, where, service }: Audience): Schemas["PlannedRollout"] {
+  return { steps: value, ...(where.trim() !== "" && { where }), ...(service && { service }) };
 }
 
 /** What is known of a client that one asks about; "" for what is not. */
@@ -126,11 +129,12 @@ export function useRolloutWrites(id: ItemId) {
   };
   return {
     /** Gives a draft to some first. */
-    begin: (draft: Draft, { by, value, where }: Audience) =>
+    begin: (draft: Draft, { by, value, where, service }: Audience) =>
       write("PUT", {
         query: {
           base: draft.base.revision,
           where,
+          service,
           [by]: value,
           author: AUTHOR.get(),
           message: draft.message,

@@ -80,7 +80,7 @@ export function Change({
 
 /** The rollout plan, which is approved along with the content. */
 function Planned({
-  rollout: { steps, where, failures },
+  rollout: { steps, where, failures, service },
 }: {
   rollout: NonNullable<RequestedItem["rollout"]>;
 }) {
@@ -94,6 +94,7 @@ function Planned({
       )}
       . The rollout halts{" "}
       {failures ? `after ${failures + 1} client failures` : "at the first client failure"}.
+      {service && ` Unhealthy canary instances of ${service} count as failures.`}
     </p>
   );
 }

@@ -2,10 +2,14 @@ package dev.muster.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-@Command(name = "cluster", description = "Show the leader and the members.")
+@Command(name = "cluster", description = "Show and change the leader and the members.")
 record ClusterCommand(Connection connection, Terminal terminal) implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
@@ -17,7 +21,61 @@ record ClusterCommand(Connection connection, Terminal terminal) implements Calla
                 status.path("leader").asText("unknown"),
                 status.path("term"),
                 status.path("revision"),
-                Terminal.table(status.path("members"), "name", "leader", "reachable", "lag")));
+                Terminal.table(
+                    status.path("members"),
+                    "name",
+                    "address",
+                    "role",
+                    "leader",
+                    "reachable",
+                    "lag")));
     return 0;
+  }
+
+  @Command(description = "Add a learner, which receives the data but does not vote yet.")
+  void add(
+      @Parameters(paramLabel = "NAME") String name,
+      @Parameters(paramLabel = "HOST:PORT", description = "Its cluster port.") String address,
+      @Option(names = "--replica", description = "Add a replica, which never votes.")
+          boolean replica)
+      throws IOException {
+    send(
+        member("PUT", name).json(Map.of("address", address, "replica", replica)),
+        "Added %s. It must run with muster.cluster.join=true.");
+  }
+
+  @Command(description = "Make a learner that has caught up a voter.")
+  void promote(@Parameters(paramLabel = "NAME") String name) throws IOException {
+    send(member("POST", name).below("promote"), "Promoted %s.");
+  }
+
+  @Command(description = "Promote a learner and remove the voter that it replaces.")
+  void replace(
+      @Parameters(paramLabel = "VOTER") String voter,
+      @Parameters(paramLabel = "LEARNER") String learner)
+      throws IOException {
+    send(
+        member("POST", learner).below("promote").param("replace", voter),
+        "Replaced the voter with %s.");
+  }
+
+  @Command(description = "Remove a member, which then exits.")
+  void remove(@Parameters(paramLabel = "NAME") String name) throws IOException {
+    send(member("DELETE", name), "Removed %s.");
+  }
+
+  @Command(description = "Transfer leadership to the named voter, or to any other.")
+  void transfer(@Parameters(paramLabel = "NAME", arity = "0..1") @Nullable String name)
+      throws IOException {
+    send(new Request("POST", "cluster", "leader").param("to", name), "The leader is %s.");
+  }
+
+  private static Request member(String method, String name) {
+    return new Request(method, "cluster", "members", name);
+  }
+
+  private void send(Request request, String message) throws IOException {
+    JsonNode member = connection.open().json(request);
+    terminal.result(member, message.replace("%s", member.path("name").asText()));
   }
 }

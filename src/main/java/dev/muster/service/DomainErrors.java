@@ -9,9 +9,11 @@ import dev.muster.config.transfer.TransferException;
 import dev.muster.discovery.DiscoveryException;
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.ledger.ContentionException;
+import dev.muster.ledger.MembershipException;
 import dev.muster.ledger.RefusedException;
 import dev.muster.session.SessionException;
 import dev.muster.tree.ReservedBranchException;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Maps the exceptions of the domain packages to error codes. */
@@ -25,6 +27,16 @@ final class DomainErrors {
     }
     if (error instanceof ContentionException) {
       return new ServiceException(ErrorCode.CONTENTION, message(error));
+    }
+    if (error instanceof MembershipException rejected) {
+      ErrorCode code =
+          switch (rejected.reason()) {
+            case INVALID -> ErrorCode.INVALID_FIELD;
+            case UNKNOWN_MEMBER -> ErrorCode.UNKNOWN_CLUSTER_MEMBER;
+            default -> ErrorCode.MEMBERSHIP_REJECTED;
+          };
+      return new ServiceException(code, message(rejected))
+          .with("reason", rejected.reason().name().toLowerCase(Locale.ROOT).replace('_', '-'));
     }
     if (error instanceof SessionException session) {
       return new ServiceException(

@@ -72,6 +72,7 @@ class EndpointPolicyTest {
       confirmSubscription {"revision":1}
       beginMaintenance {"reason":"a"}
       setClusterSettings {"dataBudgetBytes":2000000}
+      addClusterMember {"address":"127.0.0.1:1"}
       putRole {"grants":[]}
       createToken {"name":"a","roles":["reader"]}
       putUser {"roles":["reader"]}
