@@ -4,7 +4,7 @@ metadata:
   name: muster
 spec:
   serviceName: muster-members
-  # As many as MUSTER_CLUSTER_MEMBERS names. Changing the members of a running cluster is not supported yet.
+  # As many as MUSTER_CLUSTER_MEMBERS names. To change it, see docs/kubernetes.md.
   replicas: 3
   # The first start of a cluster needs all of its members at once.
   podManagementPolicy: Parallel

@@ -388,6 +388,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/cluster/leader": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Transfer leadership */
+        post: operations["transferLeadership"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/cluster/members": {
         parameters: {
             query?: never;
@@ -399,6 +416,41 @@ export interface paths {
         get: operations["clusterMembers"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/cluster/members/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** Add a learner or a replica */
+        put: operations["addClusterMember"];
+        post?: never;
+        /** Remove a member, which then exits */
+        delete: operations["removeClusterMember"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/cluster/members/{name}/promote": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Make a learner that has caught up a voter */
+        post: operations["promoteClusterMember"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2134,6 +2186,9 @@ export interface components {
             /** Format: int32 */
             size?: number;
         };
+        ChangedMember: {
+            name: string;
+        };
         ChangeRequestBody: {
             changes: components["schemas"]["ProposedChange"][];
         };
@@ -2222,11 +2277,21 @@ export interface components {
             sha256: string;
         };
         ClusterMember: {
+            /** @description The cluster port; absent on a single node */
+            address?: string;
             /** Format: int64 */
             lag?: number;
             leader: boolean;
             name: string;
             reachable: boolean;
+            /** @enum {string} */
+            role: "voter" | "learner" | "replica";
+        };
+        ClusterMemberBody: {
+            /** @description The member's cluster port, as `host:port` */
+            address: string;
+            /** @description Adds a replica, which never votes, instead of a learner */
+            replica?: boolean;
         };
         ClusterMemberList: {
             members: components["schemas"]["ClusterMember"][];
@@ -3251,6 +3316,7 @@ export interface components {
         PlannedRollout: {
             /** Format: int32 */
             failures?: number;
+            service?: string;
             steps: string;
             where?: string;
         };
@@ -3290,7 +3356,7 @@ export interface components {
         /** @description RFC 9457; `code` is stable, see docs/errors.md */
         Problem: {
             /** @enum {string} */
-            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "wrong-password" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-not-gone" | "items-violate-schema" | "rollout-under-way" | "review-needed" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "invalid-secret" | "revision-not-reached" | "unavailable" | "internal-error";
+            code: "invalid-percent-encoding" | "invalid-utf8" | "encoded-slash" | "dot-segment" | "empty-segment" | "path-parameters" | "invalid-character" | "invalid-path" | "invalid-name" | "invalid-target" | "uri-too-long" | "unknown-parameter" | "repeated-parameter" | "invalid-parameter" | "invalid-cursor" | "invalid-header" | "invalid-fence" | "fence-not-supported" | "invalid-etag" | "headers-too-large" | "wait-too-long" | "bad-request" | "malformed-request" | "invalid-content-length" | "ambiguous-length" | "invalid-json" | "unknown-field" | "invalid-field" | "missing-field" | "unsupported-media-type" | "unsupported-content-encoding" | "body-too-large" | "body-timeout" | "malformed-body" | "invalid-permits" | "invalid-members" | "invalid-content" | "schema-violation" | "invalid-schema" | "unsupported-format" | "inapplicable-change" | "invalid-archive" | "reference-cycle" | "unknown-include" | "unreadable-layer" | "effective-too-large" | "limit-exceeded" | "subtree-too-large" | "queue-full" | "too-many-contenders" | "too-many-ephemerals" | "too-many-instances" | "too-many-members" | "too-many-requests" | "too-many-searches" | "too-many-sessions" | "too-many-transfers" | "too-many-watchers" | "data-budget-exceeded" | "namespace-full" | "no-master-key" | "damaged-secret" | "token-needed" | "invalid-token" | "not-allowed" | "foreign-host" | "foreign-origin" | "built-in-role" | "role-in-use" | "wrong-password" | "weak-password" | "no-password" | "too-many-sign-ins" | "too-many-tokens" | "not-found" | "unknown-namespace" | "unknown-item" | "unknown-release" | "unknown-property" | "unknown-schema" | "unknown-cluster-member" | "unknown-rollout" | "unknown-change-request" | "unknown-service" | "unknown-instance" | "unknown-subscriber" | "unknown-host" | "unknown-node" | "unknown-session" | "unknown-semaphore" | "unknown-member" | "unknown-token" | "unknown-user" | "unknown-role" | "queue-empty" | "method-not-allowed" | "revision-gone" | "namespace-not-empty" | "namespace-not-gone" | "items-violate-schema" | "membership-rejected" | "rollout-under-way" | "review-needed" | "frozen" | "base-moved" | "change-request-ended" | "change-request-changed" | "own-change-request" | "not-empty" | "no-parent" | "ephemeral-parent" | "protected-path" | "reserved-branch" | "no-lease" | "session-exists" | "not-acquired" | "not-held" | "claim-differs" | "in-use" | "counter-overflow" | "member-taken" | "members-differ" | "contention" | "incomplete-transfer" | "already-exists" | "revision-conflict" | "version-conflict" | "stale-token" | "invalid-secret" | "revision-not-reached" | "unavailable" | "internal-error";
             detail: string;
             /** Format: int64 */
             status: number;
@@ -3620,6 +3686,7 @@ export interface components {
             percent: number;
             /** Format: int64 */
             revision: number;
+            service?: string;
             /** Format: int32 */
             size: number;
             state: string;
@@ -5329,6 +5396,40 @@ export interface operations {
             503: components["responses"]["Status503"];
         };
     };
+    transferLeadership: {
+        parameters: {
+            query?: {
+                /** @description The new leader. The default is any other up-to-date voter */
+                to?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChangedMember"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
     clusterMembers: {
         parameters: {
             query?: never;
@@ -5356,6 +5457,115 @@ export interface operations {
             429: components["responses"]["Status429"];
             500: components["responses"]["Status500"];
             503: components["responses"]["Status503"];
+        };
+    };
+    addClusterMember: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ClusterMemberBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChangedMember"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            408: components["responses"]["Status408"];
+            409: components["responses"]["Status409"];
+            413: components["responses"]["Status413"];
+            415: components["responses"]["Status415"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    removeClusterMember: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChangedMember"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
+    promoteClusterMember: {
+        parameters: {
+            query?: {
+                /** @description A voter to remove after the promotion */
+                replace?: string;
+            };
+            header?: never;
+            path: {
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChangedMember"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
         };
     };
     clusterNodes: {
@@ -9439,6 +9649,8 @@ export interface operations {
                 message?: string;
                 /** @description The percentage of clients to target, among those matching `where` */
                 percent?: number;
+                /** @description Halts the rollout if canary instances of this service turn unhealthy */
+                service?: string;
                 /** @description `paused` holds the current step; `halted` returns all clients to the published content */
                 state?: "running" | "paused" | "halted";
                 /** @description Percentages with durations, such as `5:10m,25:1h,100`. 100 promotes */
@@ -9524,6 +9736,8 @@ export interface operations {
                 percent?: number;
                 /** @description Publishes the content as a release */
                 promote?: boolean;
+                /** @description Halts the rollout if canary instances of this service turn unhealthy */
+                service?: string;
                 /** @description `paused` holds the current step; `halted` returns all clients to the published content */
                 state?: "running" | "paused" | "halted";
                 /** @description Percentages with durations, such as `5:10m,25:1h,100`. 100 promotes */

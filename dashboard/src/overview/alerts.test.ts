@@ -24,6 +24,7 @@ function cluster(away: readonly string[] = [], changes: Partial<ClusterStatus> =
     failuresTolerated: Math.max(0, 2 - away.length),
     members: ["n1", "n2", "n3", "n4", "n5"].map((name) => ({
       name,
+      role: "voter" as const,
       leader: name === "n1",
       reachable: !away.includes(name),
       lag: 0,

@@ -34,6 +34,7 @@ import dev.muster.service.znode.EnsembleConfig;
 import dev.muster.service.znode.ZnodeSessions;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.Quarkus;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
@@ -80,7 +81,7 @@ class LedgerProducer {
                   leases, // before what tells it of sessions
                   expiry,
                   new Successions(ledger),
-                  new EnsembleConfig(ledger, ledger.membership()::members),
+                  new EnsembleConfig(ledger, () -> ledger.status().members()),
                   new CriticalReaper(ledger, System::currentTimeMillis),
                   new NodeReaper(
                       ledger,
@@ -191,7 +192,7 @@ class LedgerProducer {
   }
 
   @Produces
-  @Singleton
+  @ApplicationScoped
   ClusterMembership membership(ClusterNode node) {
     return node.ledger.membership();
   }

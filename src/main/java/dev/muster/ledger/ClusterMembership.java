@@ -1,11 +1,10 @@
 package dev.muster.ledger;
 
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists and changes the members of a running cluster. Any node forwards these calls to the leader.
+ * Changes the members of a running cluster. Any node forwards these calls to the leader.
  *
  * <p>A change completes once it is committed. It fails with {@link MembershipException} if it is
  * rejected, or with {@link UnavailableException} if there is no leader or the leader is lost. Every
@@ -29,25 +28,6 @@ public interface ClusterMembership {
     /** Receives the log without voting and cannot be promoted. */
     REPLICA
   }
-
-  /**
-   * A member and its replication progress.
-   *
-   * @param address the cluster port as {@code host:port}; null for a single node that has none
-   * @param lag how many of the leader's log entries it lacks; null if unknown
-   */
-  record Member(
-      String name,
-      @Nullable String address,
-      Role role,
-      boolean leader,
-      boolean reachable,
-      @Nullable Long lag) {}
-
-  /**
-   * Returns the members by name, as the leader sees them, or as this node does without a leader.
-   */
-  CompletableFuture<List<Member>> members();
 
   /**
    * Adds a non-voting member. Does nothing if it exists with the same address and role.

@@ -1,8 +1,7 @@
 package dev.muster.ledger;
 
+import dev.muster.ledger.ClusterMembership.Role;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param commitPosition the newest position of the log known to be committed
  * @param appliedPosition the newest position this node has applied
  * @param members all members of the cluster; what is unknown of one here is absent
- * @param voters the names of the members that count toward the quorum
  */
 public record ClusterStatus(
     String node,
@@ -25,35 +23,13 @@ public record ClusterStatus(
     long logBytes,
     long snapshotBytes,
     boolean ready,
-    List<Member> members,
-    Set<String> voters) {
+    List<Member> members) {
   public ClusterStatus {
     members = List.copyOf(members);
-    voters = Set.copyOf(voters);
   }
 
-  /** Creates the status of a cluster in which every member votes. */
-  public ClusterStatus(
-      String node,
-      @Nullable String leader,
-      long term,
-      long commitPosition,
-      long appliedPosition,
-      long logBytes,
-      long snapshotBytes,
-      boolean ready,
-      List<Member> members) {
-    this(
-        node,
-        leader,
-        term,
-        commitPosition,
-        appliedPosition,
-        logBytes,
-        snapshotBytes,
-        ready,
-        members,
-        members.stream().map(Member::name).collect(Collectors.toSet()));
+  public List<String> voters() {
+    return members.stream().filter(Member::votes).map(Member::name).toList();
   }
 
   public boolean isLeader() {
@@ -62,7 +38,7 @@ public record ClusterStatus(
 
   /** How many members must agree. */
   public int quorum() {
-    return voters.size() / 2 + 1;
+    return voters().size() / 2 + 1;
   }
 
   /** How many more of those in touch may fail until too few are left to agree. */
@@ -71,15 +47,25 @@ public record ClusterStatus(
   }
 
   public int reachableVoters() {
-    return (int)
-        members.stream().filter(member -> member.reachable && voters.contains(member.name)).count();
+    return (int) members.stream().filter(member -> member.reachable && member.votes()).count();
   }
 
   /**
    * One member.
    *
+   * @param address the cluster port as {@code host:port}; null for a single node that has none
    * @param reachable whether this node is in touch with it now
    * @param lag how many positions of the leader's log it lacks; known to the leader only
    */
-  public record Member(String name, boolean reachable, @Nullable Long lag) {}
+  public record Member(
+      String name, @Nullable String address, Role role, boolean reachable, @Nullable Long lag) {
+    /** Creates a voter without an address. */
+    public Member(String name, boolean reachable, @Nullable Long lag) {
+      this(name, null, Role.VOTER, reachable, lag);
+    }
+
+    boolean votes() {
+      return role == Role.VOTER;
+    }
+  }
 }

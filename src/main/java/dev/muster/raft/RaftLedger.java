@@ -26,7 +26,6 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -164,8 +163,7 @@ public final class RaftLedger implements Ledger, AutoCloseable {
             divergence, peers, () -> stack.status().inTouch().values(), Stack::raftIdOf);
     this.capacities = new MemberCapacities(peers, capacityBytes);
     this.admission = new HeapAdmission(this, () -> capacities.smallestBytes(configuration()));
-    this.membership =
-        new ForwardingMembership(this, peers, () -> members(stack.status()), stack::change);
+    this.membership = new ForwardingMembership(this, peers, stack::change);
     this.watchdog = new Watchdog(stack::progress, keepingEvidence);
     this.clocks = new ClockCheck(config.raftId(), () -> live.local().timeMillis());
   }
@@ -278,11 +276,7 @@ public final class RaftLedger implements Ledger, AutoCloseable {
         raft.logBytes(),
         raft.snapshotBytes(),
         now.leader() != null && lag <= READY_LAG_MAX,
-        members(raft).stream()
-            .map(
-                member -> new ClusterStatus.Member(member.name(), member.reachable(), member.lag()))
-            .toList(),
-        Set.copyOf(raft.configuration().voters()));
+        members(raft));
   }
 
   @Override
@@ -291,18 +285,17 @@ public final class RaftLedger implements Ledger, AutoCloseable {
     return new Disk(directory.getTotalSpace(), directory.getUsableSpace());
   }
 
-  private List<ClusterMembership.Member> members(RaftStatus raft) {
-    List<ClusterMembership.Member> members = new ArrayList<>();
+  private List<ClusterStatus.Member> members(RaftStatus raft) {
+    List<ClusterStatus.Member> members = new ArrayList<>();
     raft.configuration()
         .members()
         .forEach(
             (name, member) ->
                 members.add(
-                    new ClusterMembership.Member(
+                    new ClusterStatus.Member(
                         name,
                         member.address().isEmpty() ? null : member.address(),
                         member.role(),
-                        name.equals(raft.leaderId()),
                         name.equals(config.raftId()) || raft.inTouch().containsKey(name),
                         lagOf(name, raft))));
     return members;

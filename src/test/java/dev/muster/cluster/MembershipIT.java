@@ -112,7 +112,7 @@ class MembershipIT {
 
   private MusterProcess join(MusterProcess node) {
     String seeds =
-        Stream.of(all.get(0), node)
+        Stream.concat(members.stream(), Stream.of(node))
             .distinct()
             .map(each -> each.name() + "@" + addresses.get(each))
             .collect(Collectors.joining(","));

@@ -8,6 +8,7 @@ import dev.muster.core.Path;
 import dev.muster.core.Reply;
 import dev.muster.core.State;
 import dev.muster.core.Step;
+import dev.muster.discovery.InstanceKey;
 import dev.muster.watch.Changes;
 import dev.muster.watch.EventLog;
 import dev.muster.watch.Scope;
@@ -42,6 +43,7 @@ public final class LocalLedger implements Ledger, AutoCloseable {
   /** What was agreed on and is not seen here yet; nobody waits for another node's step. */
   private record HeldBack(Step step, @Nullable CompletableFuture<Applied> reply) {}
 
+  private volatile CompletableFuture<?> checkRunnerWatch = CompletableFuture.completedFuture(null);
   private final Object lock = new Object();
   private final LongSupplier clockMillis;
   private final Executor executor;
@@ -167,7 +169,11 @@ public final class LocalLedger implements Ledger, AutoCloseable {
 
   @Override
   public CompletableFuture<Changes> changes(Scope scope, Path path, long afterRevision) {
-    return live.changes(scope, path, afterRevision);
+    CompletableFuture<Changes> changes = live.changes(scope, path, afterRevision);
+    if (scope == Scope.SUBTREE && path.equals(InstanceKey.SERVICES)) {
+      checkRunnerWatch = changes;
+    }
+    return changes;
   }
 
   @Override
@@ -175,9 +181,10 @@ public final class LocalLedger implements Ledger, AutoCloseable {
     return events.of(revision);
   }
 
+  /** Counts the clients' watches, without the health check runner's permanent one. */
   @Override
   public int parked() {
-    return events.parked();
+    return events.parked() - (checkRunnerWatch.isDone() ? 0 : 1);
   }
 
   @Override

@@ -119,11 +119,9 @@ class OnlineMembershipTest {
     nodes.get("n1").removed().get();
     assertEquals("n2", replica.membership().transferLeadership("n2").get());
     assertEquals(
-        List.of(
-            List.of("n2", address("n2"), Role.VOTER, true),
-            List.of("r", address("r"), Role.REPLICA, false)),
-        replica.membership().members().get().stream()
-            .map(member -> List.of(member.name(), member.address(), member.role(), member.leader()))
+        List.of(List.of("n2", address("n2"), Role.VOTER), List.of("r", address("r"), Role.REPLICA)),
+        replica.status().members().stream()
+            .map(member -> List.of(member.name(), member.address(), member.role()))
             .toList());
   }
 

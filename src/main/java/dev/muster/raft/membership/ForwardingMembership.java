@@ -13,32 +13,28 @@ import dev.muster.ledger.UnavailableException;
 import dev.muster.ledger.UnavailableException.Outcome;
 import dev.muster.raft.membership.MembershipChange.Kind;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards membership requests to the leader, and serves them when this node leads.
  *
- * <p>A request is {@code LIST} or {@code kind name argument}. A response is {@code OK text}, {@code
- * REJECTED reason message} or {@code UNAVAILABLE outcome message}.
+ * <p>A request is {@code kind name argument}. A response is {@code OK}, {@code REJECTED reason
+ * message} or {@code UNAVAILABLE outcome message}.
  */
 public final class ForwardingMembership implements ClusterMembership {
-  private static final String LIST = "LIST";
-  private static final Duration LIST_TIMEOUT = Duration.ofSeconds(1);
+
   private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration RETRY_FOR = Duration.ofSeconds(5);
   private static final long RETRY_PAUSE_MILLIS = 50;
 
   private final Ledger ledger;
   private final Peers peers;
-  private final Supplier<List<Member>> localView;
+
   private final Function<MembershipChange, CompletableFuture<Void>> raft;
 
   /**
@@ -47,24 +43,15 @@ public final class ForwardingMembership implements ClusterMembership {
    * @param raft executes a change if this node is the leader
    */
   public ForwardingMembership(
-      Ledger ledger,
-      Peers peers,
-      Supplier<List<Member>> localView,
-      Function<MembershipChange, CompletableFuture<Void>> raft) {
+      Ledger ledger, Peers peers, Function<MembershipChange, CompletableFuture<Void>> raft) {
+
     this.ledger = ledger;
     this.peers = peers;
-    this.localView = localView;
+
     this.raft = raft;
     peers.onQuestion(
         Peers.Topic.MEMBERSHIP,
         request -> serve(new String(request, UTF_8)).thenApply(text -> text.getBytes(UTF_8)));
-  }
-
-  @Override
-  public CompletableFuture<List<Member>> members() {
-    return askLeader(LIST, LIST_TIMEOUT)
-        .thenApply(text -> text.lines().map(ForwardingMembership::decodeMember).toList())
-        .exceptionally(noLeader -> localView.get());
   }
 
   @Override
@@ -120,10 +107,7 @@ public final class ForwardingMembership implements ClusterMembership {
 
   /** Retries while the change is known not to have been applied, as during an election. */
   private CompletableFuture<Void> submit(MembershipChange change, long deadlineNanos) {
-    return askLeader(
-            String.join(" ", change.kind().name(), change.name(), change.argument()),
-            CHANGE_TIMEOUT)
-        .thenAccept(done -> {})
+    return askLeader(String.join(" ", change.kind().name(), change.name(), change.argument()))
         .exceptionallyComposeAsync(
             failure ->
                 unwrap(failure) instanceof UnavailableException unavailable
@@ -134,13 +118,13 @@ public final class ForwardingMembership implements ClusterMembership {
             CompletableFuture.delayedExecutor(RETRY_PAUSE_MILLIS, TimeUnit.MILLISECONDS));
   }
 
-  private CompletableFuture<String> askLeader(String request, Duration timeout) {
+  private CompletableFuture<Void> askLeader(String request) {
     String leader = ledger.status().leader();
     if (leader == null || !peers.up().contains(leader)) {
       return CompletableFuture.failedFuture(ChangeFailures.notApplied());
     }
     return peers
-        .ask(leader, Peers.Topic.MEMBERSHIP, request.getBytes(UTF_8), timeout)
+        .ask(leader, Peers.Topic.MEMBERSHIP, request.getBytes(UTF_8), CHANGE_TIMEOUT)
         .exceptionally(
             failure -> {
               if (unwrap(failure) instanceof UnansweredException unanswered
@@ -151,19 +135,13 @@ public final class ForwardingMembership implements ClusterMembership {
               }
               throw ChangeFailures.outcomeUnknown();
             })
-        .thenApply(response -> decodeResponse(new String(response, UTF_8)));
+        .thenAccept(response -> requireSuccess(new String(response, UTF_8)));
   }
 
   private CompletableFuture<String> serve(String request) {
-    if (request.equals(LIST)) {
-      return CompletableFuture.completedFuture(
-          localView.get().stream()
-              .map(ForwardingMembership::encodeMember)
-              .collect(Collectors.joining("\n", "OK ", "")));
-    }
     String[] words = request.split(" ", -1);
     return raft.apply(new MembershipChange(Kind.valueOf(words[0]), words[1], words[2]))
-        .handle((done, failure) -> failure == null ? "OK " : encodeFailure(unwrap(failure)));
+        .handle((done, failure) -> failure == null ? "OK" : encodeFailure(unwrap(failure)));
   }
 
   private static String encodeFailure(Throwable failure) {
@@ -176,36 +154,14 @@ public final class ForwardingMembership implements ClusterMembership {
     throw new CompletionException(failure);
   }
 
-  private static String decodeResponse(String response) {
+  private static void requireSuccess(String response) {
     String[] words = response.split(" ", 3);
-    return switch (words[0]) {
-      case "OK" -> response.substring("OK ".length());
+    switch (words[0]) {
+      case "OK" -> {}
       case "REJECTED" -> throw new MembershipException(Reason.valueOf(words[1]), words[2]);
       case "UNAVAILABLE" -> throw new UnavailableException(Outcome.valueOf(words[1]), words[2]);
       default -> throw ChangeFailures.outcomeUnknown();
-    };
-  }
-
-  private static String encodeMember(Member member) {
-    return "%s %s %s %b %b %s"
-        .formatted(
-            member.name(),
-            Objects.toString(member.address(), ""),
-            member.role(),
-            member.leader(),
-            member.reachable(),
-            Objects.toString(member.lag(), ""));
-  }
-
-  private static Member decodeMember(String line) {
-    String[] words = line.split(" ", -1);
-    return new Member(
-        words[0],
-        words[1].isEmpty() ? null : words[1],
-        Role.valueOf(words[2]),
-        Boolean.parseBoolean(words[3]),
-        Boolean.parseBoolean(words[4]),
-        words[5].isEmpty() ? null : Long.valueOf(words[5]));
+    }
   }
 
   private static Throwable unwrap(Throwable failure) {

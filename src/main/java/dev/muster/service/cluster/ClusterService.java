@@ -17,6 +17,7 @@ import jakarta.inject.Singleton;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -31,6 +32,7 @@ public class ClusterService {
   private final BlockingQueries queries;
   private final Digests digests;
   private final ClusterNodes nodes;
+
   private final String version;
 
   ClusterService(
@@ -43,6 +45,7 @@ public class ClusterService {
     this.queries = queries;
     this.digests = digests;
     this.nodes = nodes;
+
     this.version = version;
   }
 
@@ -76,7 +79,13 @@ public class ClusterService {
           long failuresTolerated,
       List<ClusterMember> members) {}
 
-  public record ClusterMember(String name, boolean leader, boolean reachable, @Nullable Long lag) {}
+  public record ClusterMember(
+      String name,
+      @Schema(description = "The cluster port; absent on a single node") @Nullable String address,
+      @Schema(enumeration = {"voter", "learner", "replica"}) String role,
+      boolean leader,
+      boolean reachable,
+      @Nullable Long lag) {}
 
   public record ClusterMemberList(List<ClusterMember> members) {}
 
@@ -152,8 +161,11 @@ public class ClusterService {
     Disk disk = ledger.disk();
     List<ClusterMember> members = new ArrayList<>();
     for (var member : raft.members()) {
+      String role = member.role().name().toLowerCase(Locale.ROOT);
       boolean leader = member.name().equals(raft.leader());
-      members.add(new ClusterMember(member.name(), leader, member.reachable(), member.lag()));
+      members.add(
+          new ClusterMember(
+              member.name(), member.address(), role, leader, member.reachable(), member.lag()));
     }
     return new ClusterStatus(
         raft.node(),

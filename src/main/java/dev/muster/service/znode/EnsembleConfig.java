@@ -7,8 +7,8 @@ import dev.muster.core.Guard;
 import dev.muster.core.Node;
 import dev.muster.duty.Duty;
 import dev.muster.duty.Tenure;
-import dev.muster.ledger.ClusterMembership.Member;
 import dev.muster.ledger.ClusterMembership.Role;
+import dev.muster.ledger.ClusterStatus.Member;
 import dev.muster.ledger.Ledger;
 import java.util.HashMap;
 import java.util.List;
@@ -34,12 +34,12 @@ public final class EnsembleConfig implements Duty {
   private static final Pattern LINE = Pattern.compile("server\\.(\\d{1,9})=(.+):0:[a-z]+\n");
 
   private final Ledger ledger;
-  private final Supplier<CompletableFuture<List<Member>>> members;
+  private final Supplier<List<Member>> members;
   private Tenure tenure = new Tenure(0);
   private long nextPollMillis;
   private CompletableFuture<?> update = CompletableFuture.completedFuture(null);
 
-  public EnsembleConfig(Ledger ledger, Supplier<CompletableFuture<List<Member>>> members) {
+  public EnsembleConfig(Ledger ledger, Supplier<List<Member>> members) {
     this.ledger = ledger;
     this.members = members;
   }
@@ -59,7 +59,7 @@ public final class EnsembleConfig implements Duty {
     if (node != null) { // The first ZooKeeper session creates it.
       nextPollMillis = tenureMillis + POLL_MILLIS;
       Guard fence = tenure.fence();
-      update = members.get().thenCompose(current -> publish(current, node, fence));
+      update = publish(members.get(), node, fence);
     }
   }
 

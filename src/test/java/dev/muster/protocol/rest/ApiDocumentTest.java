@@ -84,6 +84,8 @@ class ApiDocumentTest {
         Set.of(
             "keepSession",
             "rollBackConfig",
+            "promoteClusterMember",
+            "transferLeadership",
             "changeRollout",
             "putReport",
             "copyConfigs",

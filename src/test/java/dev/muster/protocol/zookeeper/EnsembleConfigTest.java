@@ -8,8 +8,8 @@ import dev.muster.core.Command;
 import dev.muster.core.Life;
 import dev.muster.core.Reply;
 import dev.muster.duty.Tenure;
-import dev.muster.ledger.ClusterMembership.Member;
 import dev.muster.ledger.ClusterMembership.Role;
+import dev.muster.ledger.ClusterStatus.Member;
 import dev.muster.raft.Await;
 import dev.muster.service.znode.EnsembleConfig;
 import java.io.ByteArrayInputStream;
@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.curator.framework.imps.EnsembleTracker;
 import org.apache.zookeeper.ZooKeeper;
@@ -38,7 +37,7 @@ class EnsembleConfigTest {
   private long nowMillis;
 
   private static Member member(String address, Role role) {
-    return new Member(address, address, role, false, true, 0L);
+    return new Member(address, address, role, true, 0L);
   }
 
   @BeforeEach
@@ -47,7 +46,7 @@ class EnsembleConfigTest {
     client = server.connect();
     var claim =
         new Command.Transact(List.of(), List.of(new Change.Ensure(Tenure.PATH, Life.persistent())));
-    task = new EnsembleConfig(server.ledger, () -> CompletableFuture.completedFuture(members));
+    task = new EnsembleConfig(server.ledger, () -> members);
     task.begin(new Tenure(((Reply.Done) server.ledger.submit(claim).join()).revision()));
   }
 

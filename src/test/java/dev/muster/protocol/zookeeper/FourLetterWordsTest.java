@@ -3,13 +3,13 @@ package dev.muster.protocol.zookeeper;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.ledger.ClusterMembership;
 import dev.muster.ledger.ClusterStatus;
 import dev.muster.ledger.ClusterStatus.Member;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
@@ -125,7 +125,7 @@ class FourLetterWordsTest {
             new Member("a", true, 0L),
             new Member("b", true, 0L),
             new Member("c", false, null),
-            new Member("replica", true, 0L));
-    return new ClusterStatus(node, "a", 1, 0, 0, 0, 0, true, members, Set.of("a", "b", "c"));
+            new Member("replica", null, ClusterMembership.Role.REPLICA, true, 0L));
+    return new ClusterStatus(node, "a", 1, 0, 0, 0, 0, true, members);
   }
 }
