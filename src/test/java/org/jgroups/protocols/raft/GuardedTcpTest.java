@@ -2,6 +2,7 @@ package org.jgroups.protocols.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Ports;
@@ -87,10 +88,24 @@ class GuardedTcpTest {
     }
   }
 
+  @Test
+  void stockConnectsOnTheSendingThread() throws Exception {
+    TCP stock = new TCP();
+    try (JChannel sender = channel(stock, 100);
+        Silent silent = new Silent()) {
+      assertTrue(sender.isConnected());
+      assertThrows(
+          SocketTimeoutException.class, () -> stock.send(silent.address(), new byte[1], 0, 1));
+    }
+  }
+
   private static JChannel channel() throws Exception {
-    TCP transport = new GuardedTcp();
+    return channel(new GuardedTcp(), LONG_MILLIS);
+  }
+
+  private static JChannel channel(TCP transport, int connectMillis) throws Exception {
     transport.setBindAddress(HERE).setBindPort(Ports.free());
-    transport.setSockConnTimeout(LONG_MILLIS);
+    transport.setSockConnTimeout(connectMillis);
     return new JChannel(transport).connect("here");
   }
 

@@ -376,7 +376,7 @@ final class Simulation implements AutoCloseable {
       }
       if (lab.raft.isLeader()) {
         Address other = leaderOfTerm.putIfAbsent(lab.raft.currentTerm(), lab.getAddress());
-        assertTrue(other == null || other.equals(lab.getAddress()), "two leaders in a term");
+        assertTrue(other == null || other.equals(lab.getAddress()), () -> "two leaders in a term: " + this);
         long last = committed.isEmpty() ? 0 : committed.lastKey();
         boolean newest =
             leaderOfTerm.keySet().stream().allMatch(term -> term <= lab.raft.currentTerm());

@@ -26,7 +26,7 @@ class SimulationTest {
   @TempDir Path directory;
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, SEEDS);
+    return LongStream.rangeClosed(Long.getLong("muster.raft.first-seed", 1), SEEDS);
   }
 
   @ParameterizedTest

@@ -1,0 +1,320 @@
+package org.jgroups.protocols.raft;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.ledger.MembershipException;
+import dev.muster.ledger.MembershipException.Reason;
+import dev.muster.raft.membership.Configuration;
+import dev.muster.raft.membership.MembershipChange;
+import dev.muster.raft.membership.MembershipChange.Kind;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.jgroups.Address;
+import org.jgroups.BytesMessage;
+import org.jgroups.EmptyMessage;
+import org.jgroups.Message;
+import org.jgroups.ObjectMessage;
+import org.jgroups.util.ByteArrayDataOutputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The safety rules of membership changes, and where the stock class breaks them (fault 13). */
+class ReconfigurationTest {
+  private static final List<String> FOUNDERS = List.of("a", "b", "c");
+  private static final Configuration INITIAL = Configuration.initial(FOUNDERS, name -> name + ":1");
+  private static final Configuration WITH_LEARNER =
+      Configuration.decode("version=1 VOTER:a@a:1 VOTER:b@b:1 VOTER:c@c:1 LEARNER:d@d:1");
+  private static final MembershipChange PROMOTE = new MembershipChange(Kind.PROMOTE, "d");
+  private static final Configuration PROMOTED = PROMOTE.applyTo(WITH_LEARNER);
+  private static final LogEntry PROMOTION =
+      ConfigurationCommand.entry(1, "d", WITH_LEARNER, PROMOTED);
+
+  private final Address a = Lab.address("a");
+  private final Address b = Lab.address("b");
+  private final Address c = Lab.address("c");
+  private final Address d = Lab.address("d");
+  @TempDir Path directory;
+  private Lab lab;
+  private long now;
+
+  @AfterEach
+  void close() {
+    lab.close();
+    assertEquals(List.of(), lab.causes);
+  }
+
+  @Test
+  void stockAppendsAnAbsentVoterBeforeCommittingInItsTerm() throws Exception {
+    stock().setLeaderAndTerm(a, 1).addServer("absent");
+    assertEquals(0, lab.raft.commitIndex());
+    assertTrue(lab.raft.log().get(1).internal());
+    acknowledge(b);
+    assertTrue(lab.raft.members().contains("absent"));
+  }
+
+  @Test
+  void aChangeWaitsForACommitInTheLeadersTermAndThenNeedsTheNewMajority() throws Exception {
+    lead(PROMOTED);
+    var removal = lab.raft.removeServer("d");
+    acknowledge(b);
+    signal(d, new RaftSignal(RaftSignal.Kind.LEAVING, 1));
+    assertEquals(PROMOTED, latest(), "a and b are a majority only of the new voters");
+    acknowledge(c);
+    assertEquals(FOUNDERS, latest().voters());
+    assertFalse(removal.isDone());
+    acknowledge(b);
+    assertNotNull(removal.getNow(null));
+  }
+
+  @Test
+  void stockReadsOurEntriesButKeepsTheOldMajorityUntilTheyCommit() throws Exception {
+    stock();
+    append(b, 1, 0, PROMOTION);
+    assertEquals(2, lab.raft.majority());
+    append(b, 1, 1, PROMOTION);
+    assertEquals(Set.copyOf(PROMOTED.voters()), Set.copyOf(lab.raft.members()));
+  }
+
+  @Test
+  void aChangeTakesEffectOnAppendSurvivesARestartAndIsRevertedByTruncation() throws Exception {
+    start(WITH_LEARNER);
+    append(b, 1, 0, PROMOTION);
+    assertEquals(3, lab.raft.majority());
+    lab.close();
+    start(WITH_LEARNER);
+    assertEquals(PROMOTED, latest());
+    append(c, 2, 1, ConfigurationCommand.noop(2));
+    assertEquals(WITH_LEARNER, latest());
+    assertEquals(2, lab.raft.majority());
+  }
+
+  @Test
+  void stockKeepsAStaleMajorityAfterASnapshot() throws Exception {
+    PersistentState five = new PersistentState();
+    five.setMembers(List.of("a", "b", "c", "d", "e"));
+    var snapshot = new ByteArrayDataOutputStream();
+    five.writeTo(snapshot);
+    stock().stateMachine().writeContentTo(snapshot);
+    receive(
+        b,
+        new BytesMessage(null, snapshot.buffer(), 0, snapshot.position()),
+        new InstallSnapshotRequest(1, b, 9, 1));
+    assertEquals(5, lab.raft.members().size());
+    assertEquals(2, lab.raft.majority());
+  }
+
+  @Test
+  void aSnapshotRestoresTheConfigurationAndTheMajority() throws Exception {
+    start(WITH_LEARNER);
+    append(b, 1, 1, PROMOTION);
+    assertEquals(1, lab.guarded().requestSnapshot().getNow(0L));
+    lab.close();
+    start(INITIAL);
+    assertEquals(PROMOTED, latest());
+    assertEquals(3, lab.raft.majority());
+  }
+
+  @Test
+  void stockReplicatesToAnyNodeInTheView() throws Exception {
+    stock().setLeaderAndTerm(a, 1).setAsync(new byte[1], 0, 1, null);
+    lab.raft.flushCommitTable();
+    assertTrue(lab.sent.stream().anyMatch(message -> d.equals(message.dest())));
+  }
+
+  @Test
+  void aRemovedMemberGetsNoEntriesCannotRaiseTheTermAndIsInformed() throws Exception {
+    lead(PROMOTED);
+    lab.raft.removeServer("d");
+    acknowledge(b);
+    lab.sent.clear();
+    acknowledge(c);
+    acknowledge(b);
+    assertFalse(
+        lab.sent.stream()
+            .anyMatch(
+                message ->
+                    d.equals(message.dest())
+                        && message instanceof ObjectMessage
+                        && message.getObject() != null));
+    signal(d, new RaftSignal(RaftSignal.Kind.VOTE_REQUEST, 9));
+    assertTrue(lab.raft.isLeader());
+    lab.sent.clear();
+    ping(d, PROMOTED, PROMOTED);
+    Message reply = lab.sent.get(0);
+    assertTrue(Announcement.in(reply, reply.getHeader(RAFT.RAFT_ID)).committed().excludes("d"));
+  }
+
+  @Test
+  void aLearnerDoesNotCountTowardACommit() throws Exception {
+    lead(WITH_LEARNER);
+    acknowledge(d);
+    assertEquals(0, lab.raft.commitIndex());
+    acknowledge(b);
+    assertEquals(1, lab.raft.commitIndex());
+  }
+
+  @Test
+  void aLaggingLearnerAndAConcurrentChangeAreRejected() throws Exception {
+    lead(WITH_LEARNER);
+    var promotion = lab.raft.addServer("d");
+    assertRejected(Reason.CHANGE_IN_PROGRESS, lab.raft.removeServer("c"));
+    acknowledge(b);
+    passCatchUpTime();
+    assertRejected(Reason.NOT_CAUGHT_UP, promotion);
+  }
+
+  @Test
+  void aMemberWithoutMembershipSupportBlocksChanges() throws Exception {
+    lead(INITIAL);
+    signal(c, new RaftSignal(RaftSignal.Kind.PING, 1));
+    var addition = lab.guarded().change(new MembershipChange(Kind.ADD_LEARNER, "d", "d:1"));
+    acknowledge(b);
+    passCatchUpTime();
+    assertRejected(Reason.UNSUPPORTED_VERSION, addition);
+  }
+
+  @Test
+  void aMemberWithoutMembershipSupportIsIgnoredAfterAChange() throws Exception {
+    open(WITH_LEARNER, false);
+    signal(c, new RaftSignal(RaftSignal.Kind.PING, 9));
+    signal(c, new RaftSignal(RaftSignal.Kind.VOTE_REQUEST, 9));
+    assertEquals(0, lab.raft.currentTerm());
+  }
+
+  @Test
+  void aCoordinatorDoesNotElectACandidateWithOtherVoters() throws Exception {
+    start(WITH_LEARNER);
+    long same = lab.guarded().configurations().votersHash();
+    assertEquals(b, Tally.winner(Map.of(a, vote(5, same), b, vote(6, same)), lab.guarded()));
+    assertNull(Tally.winner(Map.of(a, vote(5, same), b, vote(6, same + 1)), lab.guarded()));
+    assertEquals(a, Tally.winner(Map.of(a, vote(5, same), b, vote(4, same + 1)), lab.guarded()));
+  }
+
+  @Test
+  void anEmptiedSoleVoterDoesNotFoundANewCluster() throws Exception {
+    open(Configuration.NONE, true);
+    Configuration sole = Configuration.decode("version=1 VOTER:a@a:1 REPLICA:b@b:1");
+    ping(b, sole, sole);
+    passCatchUpTime();
+    assertEquals(sole, latest());
+    assertFalse(lab.raft.isLeader());
+  }
+
+  @Test
+  void anEmptiedVoterAlsoWaitsForAMajorityOfAPendingConfiguration() throws Exception {
+    open(INITIAL, true);
+    ping(b, WITH_LEARNER, PROMOTED);
+    ping(c, WITH_LEARNER, WITH_LEARNER);
+    assertTrue(lab.guarded().recovery().isDisoriented());
+    ping(d, WITH_LEARNER, PROMOTED);
+    assertFalse(lab.guarded().recovery().isDisoriented());
+  }
+
+  @Test
+  void aTransferWaitsForTheSuccessorAndElectsIt() throws Exception {
+    lead(INITIAL);
+    lab.guarded().change(new MembershipChange(Kind.TRANSFER, "c"));
+    assertTrue(lab.guarded().propose(new byte[1], 1));
+    acknowledge(c, lab.raft.lastAppended() - 1);
+    assertFalse(lab.guarded().propose(new byte[1], 1));
+    assertTrue(lab.raft.isLeader());
+    acknowledge(c);
+    signal(c, vote(lab.raft.lastAppended(), lab.guarded().configurations().votersHash()));
+    assertEquals(c, lab.raft.leader());
+  }
+
+  private RAFT stock() throws Exception {
+    lab = Lab.stock(a, "a", FOUNDERS);
+    lab.view(1, a, b, c, d);
+    return lab.raft;
+  }
+
+  private void open(Configuration members, boolean abstaining) throws Exception {
+    lab =
+        Lab.guarded(
+            Lab.log(directory),
+            Abstention.inMemory(abstaining),
+            a,
+            "a",
+            members,
+            stored -> {},
+            () -> now,
+            (leader, term) -> {});
+    lab.view(1, a, b, c, d);
+  }
+
+  private void start(Configuration members) throws Exception {
+    open(members, false);
+    List.of(b, c, d).forEach(member -> ping(member, members, members));
+  }
+
+  private void lead(Configuration members) throws Exception {
+    start(members);
+    signal(b, new RaftSignal(RaftSignal.Kind.VOTE_REQUEST, 1));
+    signal(b, new RaftSignal(RaftSignal.Kind.LEADER_ELECTED, 1).leader(a));
+    assertTrue(lab.raft.isLeader());
+  }
+
+  private Configuration latest() {
+    return lab.guarded().status().configuration();
+  }
+
+  private static RaftSignal vote(long index, long votersHash) {
+    return new RaftSignal(RaftSignal.Kind.VOTE, 2).entry(index, 1).part(votersHash, 1);
+  }
+
+  private void passCatchUpTime() {
+    now += Election.SILENCE_NANOS;
+    lab.guarded().post(() -> {});
+  }
+
+  private void ping(Address from, Configuration committed, Configuration latest) {
+    receive(
+        from,
+        new BytesMessage(null, new Announcement(committed, latest).encode()),
+        new RaftSignal(RaftSignal.Kind.PING, 0));
+  }
+
+  private void append(Address leader, long term, long commit, LogEntry first) {
+    receive(
+        leader,
+        new ObjectMessage(null, LogEntries.create(first)),
+        new AppendEntriesRequest(leader, term, 0, 0, term, commit));
+  }
+
+  private void acknowledge(Address from) {
+    acknowledge(from, lab.raft.lastAppended());
+  }
+
+  private void acknowledge(Address from, long index) {
+    signal(from, new AppendEntriesResponse(1, new AppendResult(AppendResult.Result.OK, index)));
+    if (lab.raft instanceof GuardedRaft guarded) {
+      guarded.post(() -> {});
+    }
+  }
+
+  private void signal(Address from, RaftHeader header) {
+    receive(from, new EmptyMessage(), header);
+  }
+
+  private void receive(Address from, Message message, RaftHeader header) {
+    lab.receive(from, message.putHeader(RAFT.RAFT_ID, header));
+  }
+
+  private static void assertRejected(Reason reason, CompletableFuture<?> request) {
+    Throwable cause =
+        assertThrows(CompletionException.class, () -> request.getNow(null)).getCause();
+    assertEquals(reason, assertInstanceOf(MembershipException.class, cause).reason());
+  }
+}
