@@ -63,7 +63,7 @@ final class Dispatcher {
     Configuration theirs = announcement == null ? Configuration.NONE : announcement.committed();
     long ahead = theirs.version() - configurations.committed().version();
     if (!configurations.isMember(member) && !(ahead > 0 && theirs.contains(raft.raftId()))) {
-      if (announcement != null && ahead < 0) {
+      if (announcement != null && ahead < 0 && configurations.committed().excludes(member)) {
         raft.ping(from); // Tells a removed member about its removal.
       }
       return false;

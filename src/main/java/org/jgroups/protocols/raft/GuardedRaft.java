@@ -437,8 +437,11 @@ public class GuardedRaft extends SingleThreadedRaft {
   void ping(Address to) {
     RaftSignal ping =
         new RaftSignal(RaftSignal.Kind.PING, currentTerm()).flag(recovery.isAbstaining());
+    // An empty founder announces no members, so that joining nodes never help to found a cluster.
+    boolean founding = last_appended == 0 && configurations.latest().version() == 0;
     Announcement announcement =
-        new Announcement(configurations.committed(), configurations.latest());
+        new Announcement(
+            founding ? Configuration.NONE : configurations.committed(), configurations.latest());
     down_prot.down(
         new BytesMessage(to, announcement.encode())
             .putHeader(id, ping)

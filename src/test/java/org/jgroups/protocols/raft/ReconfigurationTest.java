@@ -202,6 +202,18 @@ class ReconfigurationTest {
   }
 
   @Test
+  void aJoiningNodeDoesNotHelpAnEmptyFounder() throws Exception {
+    open(INITIAL, true);
+    Message foundersPing = lab.sent.get(0);
+    assertEquals(
+        INITIAL, Announcement.in(foundersPing, foundersPing.getHeader(RAFT.RAFT_ID)).latest());
+    lab.close();
+    open(Configuration.NONE, true);
+    lab.receive(b, foundersPing);
+    assertEquals(Configuration.NONE, latest());
+  }
+
+  @Test
   void anEmptiedSoleVoterDoesNotFoundANewCluster() throws Exception {
     open(Configuration.NONE, true);
     Configuration sole = Configuration.decode("version=1 VOTER:a@a:1 REPLICA:b@b:1");

@@ -76,7 +76,10 @@ final class Simulation implements AutoCloseable {
     DurableLog log = Lab.log(home.resolve("log"));
     Address address = Lab.address(ids.get(i));
     String id = ids.get(i);
-    boolean founds = founders.contains(id) && (founders.voters().size() > 1 || labs[i] == null);
+    // Disks are replaced with the founding settings, but removed nodes come back as joining ones.
+    boolean founds =
+        configurations.values().stream().allMatch(each -> each.contains(id))
+            && (founders.voters().size() > 1 || labs[i] == null);
     Configuration members =
         stored.computeIfAbsent(id, empty -> founds ? founders : Configuration.NONE);
     labs[i] =
@@ -376,7 +379,9 @@ final class Simulation implements AutoCloseable {
       }
       if (lab.raft.isLeader()) {
         Address other = leaderOfTerm.putIfAbsent(lab.raft.currentTerm(), lab.getAddress());
-        assertTrue(other == null || other.equals(lab.getAddress()), () -> "two leaders in a term: " + this);
+        assertTrue(
+            other == null || other.equals(lab.getAddress()),
+            () -> "two leaders in a term: " + this);
         long last = committed.isEmpty() ? 0 : committed.lastKey();
         boolean newest =
             leaderOfTerm.keySet().stream().allMatch(term -> term <= lab.raft.currentTerm());
