@@ -102,7 +102,7 @@ public final class Stack implements AutoCloseable {
       raft.log(log);
       raft.maxLogSize(config.snapshotLogBytes());
       Stack stack = new Stack(config, channel, raft, log);
-      raft.configuration(members, stack::configurationCommitted);
+      raft.configuration(members, stack::configurationCommitted).joining(config.join());
       if (credentials != null) {
         stack.secure(credentials);
       }

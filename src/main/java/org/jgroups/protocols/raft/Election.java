@@ -74,6 +74,7 @@ final class Election {
   private static final long WAITING_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private final GuardedRaft raft;
+  private boolean joining;
   private boolean hadLeader;
   private boolean sounding;
   private long soundingUntilNanos;
@@ -99,6 +100,18 @@ final class Election {
     this.raft = raft;
   }
 
+  void joining(boolean joining) {
+    this.joining = joining;
+  }
+
+  /**
+   * Returns whether this node stays out of elections, even unanimous ones. An empty joining node
+   * may have a removed voter's name, and must not elect a member that missed the removal.
+   */
+  private boolean staysOut() {
+    return joining && raft.last_appended == 0 && raft.configurations().latest().version() > 0;
+  }
+
   /** Every few seconds, as long as there is no leader: the operator can see why, and end it. */
   void tick(long now) {
     if (raft.leader() != null) {
@@ -117,6 +130,10 @@ final class Election {
   @Nullable String waitsFor() {
     if (raft.members().isEmpty()) {
       return "waiting to be added to a cluster";
+    }
+    if (staysOut()) {
+      return "waiting for a leader to send the log. If a majority of disks is lost, restart with"
+          + " muster.cluster.join=false";
     }
     Set<String> missing = new TreeSet<>(raft.members());
     missing.removeAll(raft.contacts().inTouch().keySet());
@@ -159,7 +176,7 @@ final class Election {
       notBeforeNanos = Math.max(notBeforeNanos, now);
     }
     int rank = live.indexOf(raft.getAddress());
-    if (rank < 0 || live.size() < raft.majority()) {
+    if (rank < 0 || staysOut() || live.size() < raft.majority()) {
       end();
     } else if (roundTerm != 0) {
       decide(live, now);
@@ -238,7 +255,7 @@ final class Election {
     boolean loyal =
         raft.isLeader()
             || (raft.leader() != null && raft.nanoTime() - raft.leaderHeardNanos() < LOYALTY_NANOS);
-    if (!loyal) {
+    if (!loyal && !staysOut()) {
       raft.send(from, null, ownVote(RaftSignal.Kind.PRE_VOTE));
     }
   }
@@ -277,6 +294,9 @@ final class Election {
 
   /** The request's term has been adopted if it was newer; older ones do not come here. */
   void requested(Address from, RaftSignal request) {
+    if (staysOut()) {
+      return;
+    }
     Address voted = raft.votedFor();
     if (raft.leader() != null || (voted != null && !voted.equals(from))) {
       return; // this term has its coordinator already

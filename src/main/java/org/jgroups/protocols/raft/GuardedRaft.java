@@ -120,6 +120,12 @@ public class GuardedRaft extends SingleThreadedRaft {
     return this;
   }
 
+  /** Sets whether this node was started to join an existing cluster. Call before the start. */
+  public GuardedRaft joining(boolean joining) {
+    election.joining(joining);
+    return this;
+  }
+
   /** How much of the log a snapshot leaves for slow followers. Before the start. */
   GuardedRaft tailBytes(long bytes) {
     this.tailBytes = bytes;

@@ -214,6 +214,17 @@ class ReconfigurationTest {
   }
 
   @Test
+  void anEmptyNodeWithAVotersNameVotesOnlyIfItIsNotJoining() throws Exception {
+    open(Configuration.NONE, true);
+    ping(b, PROMOTED, PROMOTED);
+    for (boolean joining : List.of(true, false)) {
+      lab.guarded().joining(joining);
+      signal(b, new RaftSignal(RaftSignal.Kind.VOTE_REQUEST, 1));
+      assertEquals(joining, lab.signals(b, RaftSignal.Kind.VOTE).isEmpty());
+    }
+  }
+
+  @Test
   void anEmptiedSoleVoterDoesNotFoundANewCluster() throws Exception {
     open(Configuration.NONE, true);
     Configuration sole = Configuration.decode("version=1 VOTER:a@a:1 REPLICA:b@b:1");

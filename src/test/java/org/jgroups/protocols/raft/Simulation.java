@@ -92,6 +92,7 @@ final class Simulation implements AutoCloseable {
             next -> stored.put(id, next),
             () -> now,
             (l, t) -> {});
+    labs[i].guarded().joining(!founds);
     labs[i].discovered = () -> order.stream().collect(Collectors.toMap(a -> a, a -> "host"));
     group[i] = 0;
     order.add(address);
