@@ -19,6 +19,8 @@
     <module>kafka</module>
     <module>dubbo</module>
     <module>eureka</module>
+    <module>nacos</module>
+    <module>nacos2</module>
     <module>hadoop</module>
     <module>hbase</module>
   </modules>

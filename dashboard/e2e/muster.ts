@@ -93,6 +93,7 @@ export class Muster {
         const port = await freePort();
         const settings = [
           `-Dquarkus.http.port=${port}`,
+          "-Dmuster.nacos.enabled=false",
           `-Dmuster.data.dir=${join(folder, name)}`,
           `-Dmuster.node.name=${name}`,
           ...(size > 1 ? [`-Dmuster.cluster.members=${members}`] : []),

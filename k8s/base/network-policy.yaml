@@ -14,6 +14,7 @@ spec:
         - podSelector: {}
       ports:
         - port: http
+        - port: nacos
     - from:
         - podSelector:
             matchLabels:

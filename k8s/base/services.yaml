@@ -8,6 +8,9 @@ spec:
     - name: http
       port: 8080
       targetPort: http
+    - name: nacos
+      port: 9080
+      targetPort: nacos
 ---
 # Routes to every member, so local reads and the dashboard keep working without a quorum.
 apiVersion: v1

@@ -95,6 +95,8 @@ spec:
           ports:
             - name: http
               containerPort: 8080
+            - name: nacos
+              containerPort: 9080
             - name: raft
               containerPort: 7800
           # A long log is read before the node has started: up to ten minutes.

@@ -22,6 +22,7 @@ public final class Ports {
   private static final int FIRST = 15_000;
   private static final int LAST = 32_000;
 
+  private static final int NACOS_OFFSET = 1_000;
   private static final int TRIES_MAX = 1_000;
   private static final Random RANDOM = new Random();
   private static final Set<Integer> GIVEN = new HashSet<>();
@@ -33,7 +34,12 @@ public final class Ports {
   public static synchronized int free() {
     for (int i = 0; i < TRIES_MAX; i++) {
       int port = FIRST + RANDOM.nextInt(LAST - FIRST);
-      if (GIVEN.add(port) && reserve(port) && isFree(port)) {
+      // Odd thousands are left for the Nacos ports that servers derive from their HTTP ports.
+      if (port / NACOS_OFFSET % 2 == 0
+          && GIVEN.add(port)
+          && reserve(port)
+          && isFree(port)
+          && isFree(port + NACOS_OFFSET)) {
         return port;
       }
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.cluster.MusterClient.Answer;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -205,6 +206,20 @@ class SingleNodeIT {
     node.kill();
     Path hosts = Files.createFile(data.resolve("hosts"));
     node.jvm("-Djdk.net.hosts.file=" + hosts).start().awaitReady();
+  }
+
+  @Test
+  @Tag("extended")
+  void anOccupiedNacosPortIsFatalOnlyIfItWasConfigured() throws IOException {
+    node.kill();
+    try (var taken =
+        new ServerSocket(node.httpPort() + 1_000, 1, InetAddress.getLoopbackAddress())) {
+      assertRefused(
+          "muster.nacos.port",
+          second -> second.set("muster.nacos.port", "" + taken.getLocalPort()));
+      node.start().awaitReady();
+      assertTrue(node.output().contains("Cannot listen for Nacos clients"), node::output);
+    }
   }
 
   private void assertRefused(String said, Consumer<MusterProcess> change) {

@@ -122,7 +122,7 @@ class ImagesTest {
             .map(ContainerPort::getContainerPort)
             .findFirst()
             .orElseThrow();
-    assertEquals(Integer.toString(port), image.only("EXPOSE"));
+    assertEquals(port + " " + (port + 1_000), image.only("EXPOSE"));
 
     String data =
         manifests.container().getVolumeMounts().stream()

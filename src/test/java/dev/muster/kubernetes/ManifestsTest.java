@@ -52,7 +52,8 @@ class ManifestsTest {
     Map<String, Integer> ports =
         container.getPorts().stream()
             .collect(Collectors.toMap(ContainerPort::getName, ContainerPort::getContainerPort));
-    Map<String, Integer> expected = new HashMap<>(Map.of("http", 8080, "raft", 7800));
+    Map<String, Integer> expected =
+        new HashMap<>(Map.of("http", 8080, "nacos", 9080, "raft", 7800));
     if (folder.equals("overlays/full")) {
       expected.putAll(
           Map.of("zookeeper", 2181, "zookeeper-tls", 2281, "dns", 8600, "dns-tcp", 8600));

@@ -23,7 +23,7 @@ final class DirectoryArchive {
       bundle.skip(path, "belongs to git");
       return;
     }
-    if (NacosArchive.isEncrypted(path)) {
+    if (NacosItems.isEncrypted(path)) {
       bundle.warn(
           "'%s' is named like an encrypted Nacos item, but only the Nacos format imports it as a secret."
               .formatted(path));

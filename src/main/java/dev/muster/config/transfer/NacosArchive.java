@@ -3,9 +3,7 @@ package dev.muster.config.transfer;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.core.Bytes;
-import dev.muster.format.Format;
 import java.util.Collections;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
 
@@ -15,19 +13,9 @@ import java.util.regex.Pattern;
  * their data id as name, others {@code {group}/{dataId}}.
  */
 final class NacosArchive {
-  private static final String DEFAULT_GROUP = "DEFAULT_GROUP/";
+  private static final String DEFAULT_GROUP = NacosItems.DEFAULT_GROUP + "/";
   private static final Pattern ENCRYPTED_WITH_AES = Pattern.compile("/cipher-(?i:(kms-)?aes)-");
   private static final SortedMap<String, String> NO_LABELS = Collections.emptySortedMap();
-
-  private static final Map<String, Format> TYPES =
-      Map.of(
-          "properties", Format.PROPERTIES,
-          "yaml", Format.YAML,
-          "yml", Format.YAML,
-          "json", Format.JSON,
-          "xml", Format.XML,
-          "toml", Format.TOML,
-          "text", Format.TEXT);
 
   private NacosArchive() {}
 
@@ -40,11 +28,6 @@ final class NacosArchive {
                 .anyMatch(
                     path ->
                         path.startsWith(DEFAULT_GROUP) || ENCRYPTED_WITH_AES.matcher(path).find()));
-  }
-
-  /** Returns whether Nacos stores this data ID encrypted. It exports the decrypted content. */
-  static boolean isEncrypted(String path) {
-    return path.startsWith("cipher-", path.lastIndexOf('/') + 1);
   }
 
   static Bundle read(Archive upload) {
@@ -65,20 +48,24 @@ final class NacosArchive {
 
   private static void add(
       Bundle.Builder bundle, String path, byte[] content, NacosMetadata.About about) {
-    String group = path.substring(0, path.indexOf('/') + 1);
-    String name = group.equals(DEFAULT_GROUP) ? path.substring(group.length()) : path;
-    if (!group.equals(DEFAULT_GROUP)) {
+    int slash = path.indexOf('/');
+    String group = path.substring(0, slash);
+    String name = NacosItems.name(group, path.substring(slash + 1));
+    if (!group.equals(NacosItems.DEFAULT_GROUP)) {
       bundle.warn(
-          "A Nacos group becomes the folder '%s'. Applications can load its items with muster.include."
+          "A Nacos group becomes the folder '%s/'. Applications can load its items with muster.include."
               .formatted(group));
     }
     bundle.add(
         path,
         new Bundle.Item(
             name,
-            new Content(type(about, name, content), Bytes.wrap(content)),
+            new Content(NacosItems.contentType(about.type(), name, content), Bytes.wrap(content)),
             new ItemMetadata(
-                about.application(), about.description(), NO_LABELS, isEncrypted(path))));
+                about.application(),
+                about.description(),
+                NO_LABELS,
+                NacosItems.isEncrypted(path))));
   }
 
   /** Removes the enclosing folder of an export that was extracted and zipped again. */
@@ -96,13 +83,5 @@ final class NacosArchive {
 
   private static boolean isMetadata(String path) {
     return path.equals(NacosMetadata.FILE) || path.equals(NacosMetadata.FILE_OLD);
-  }
-
-  private static String type(NacosMetadata.About known, String name, byte[] content) {
-    Format format = TYPES.get(known.type());
-    if (format != null) {
-      return format.contentType();
-    }
-    return known.type().equals("html") ? "text/html" : ContentTypes.of(name, content);
   }
 }

@@ -58,6 +58,19 @@ public class Authenticator {
     return secret == null ? ready(() -> byCertificate(context.request())) : secret(context, secret);
   }
 
+  /**
+   * Like {@link #adapterCredentials}, for a gRPC call: its token, or else its client certificate.
+   */
+  public Supplier<Identity> grpcCredentials(HttpServerRequest request, String token) {
+    if (admittance != Admittance.TOKENS && !token.contains(Tokens.PREFIX)) {
+      if (admittance == Admittance.THIS_MACHINE) {
+        Origins.requireDirect(request);
+      }
+      return () -> Identity.ANYONE;
+    }
+    return token.isEmpty() ? () -> byCertificate(request) : () -> authentication.bySecret(token);
+  }
+
   /** Returns the credentials for a secret, which a protocol may carry in a header of its own. */
   public Uni<Supplier<Identity>> secret(RoutingContext context, String secret) {
     long seenRevision = Headers.revision(context, Headers.MIN_REVISION);

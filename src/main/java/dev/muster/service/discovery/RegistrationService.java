@@ -3,6 +3,8 @@ package dev.muster.service.discovery;
 import dev.muster.core.Limits;
 import dev.muster.discovery.Discovery;
 import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.Instance;
+import dev.muster.discovery.InstanceEdits;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.LeaseReports;
 import dev.muster.discovery.Registration;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -89,6 +92,14 @@ public class RegistrationService {
       Call call, InstanceKey key, Registration registration) {
     return call.perform(Action.INSTANCE_PUT, ServiceKey.addressOf(key))
         .submit(() -> store(key, registration), Function.identity());
+  }
+
+  /** Changes an instance's weight or labels, and keeps its lifetime. */
+  public Uni<Versioned<String>> edit(Call call, InstanceKey key, UnaryOperator<Instance> change) {
+    return call.perform(Action.INSTANCE_PUT, ServiceKey.addressOf(key))
+        .submit(
+            () -> InstanceEdits.edit(ledger, key, change),
+            revision -> Versioned.at(revision, key.id()));
   }
 
   /** Renews a lease, and records the health that the instance reports, if any. */

@@ -10,6 +10,7 @@ enum Protocol {
   REST,
   TREE,
   EUREKA,
+  NACOS,
   ZOOKEEPER,
   DNS;
 
@@ -31,7 +32,7 @@ enum Protocol {
           EnumSet.of(
                   Capability.CONFIG, Capability.REVEAL, Capability.ROLLOUTS, Capability.RATE_LIMIT)
               .contains(capability);
-      case REST -> true;
+      case REST, NACOS -> true;
       case TREE -> capability == Capability.CONFIG || capability == Capability.RATE_LIMIT;
       case ZOOKEEPER -> capability == Capability.CONFIG || capability == Capability.ROUTING;
       case DNS, EUREKA -> capability == Capability.ROUTING;
@@ -43,6 +44,7 @@ enum Protocol {
       case SPRING -> new SpringClient(login);
       case APOLLO -> new ApolloClient(login);
       case REST -> new RestClient(login);
+      case NACOS -> new NacosClient(login);
       case TREE -> new TreeClient(login);
       case EUREKA -> new EurekaClient(login);
       case ZOOKEEPER -> new ZooKeeperClient(login);

@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Ports;
 import dev.muster.probe.Certificates;
+import dev.muster.protocol.nacos.NacosTestClient;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.watch.WaitingCalls;
+import io.grpc.TlsChannelCredentials;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -169,6 +171,24 @@ class ClientCertificatesTest {
     HttpResponse<String> written = asAdmin("PUT", "/access/roles/" + name, role);
     assertEquals(201, written.statusCode(), written.body());
     assertTrue(written.body().contains("\"holders\":[\"" + holder + "\"]"), written.body());
+  }
+
+  @Test
+  void nacosClientsAuthenticateWithTheirCertificate() throws Exception {
+    KeyManagerFactory own = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    own.init(keys(certificates, PAYMENT), Certificates.PASSWORD);
+    var tls =
+        TlsChannelCredentials.newBuilder()
+            .trustManager(certificates.resolve("server.crt").toFile())
+            .keyManager(own.getKeyManagers())
+            .build();
+    try (var client = new NacosTestClient(tls, "public", "", "payment")) {
+      assertEquals(403, client.request("ServiceList", Map.of()).get("errorCode").asInt());
+      role("nacos", "dns:payment.shop");
+      assertEquals(0, client.request("ServiceList", Map.of()).get("errorCode").asInt());
+    } finally {
+      asAdmin("DELETE", "/access/roles/nacos", "");
+    }
   }
 
   @ParameterizedTest

@@ -75,6 +75,7 @@ public final class MusterNode {
                 "-Dmuster.data.dir=" + directory.resolve("data"),
                 "-Dquarkus.http.host=127.0.0.1",
                 "-Dquarkus.http.port=" + port,
+                "-Dmuster.nacos.enabled=false",
                 "-jar",
                 jar().toString())
             .directory(directory.toFile())

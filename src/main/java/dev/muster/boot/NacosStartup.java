@@ -1,0 +1,135 @@
+package dev.muster.boot;
+
+import dev.muster.ledger.Ledger;
+import dev.muster.protocol.nacos.NacosConfig;
+import dev.muster.protocol.nacos.NacosServer;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.quarkus.runtime.StartupEvent;
+import io.quarkus.tls.CertificateUpdatedEvent;
+import io.quarkus.tls.TlsConfiguration;
+import io.quarkus.tls.TlsConfigurationRegistry;
+import io.quarkus.tls.runtime.config.TlsConfigUtils;
+import io.vertx.core.http.HttpServerOptions;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Singleton;
+import jakarta.interceptor.Interceptor;
+import java.net.BindException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.eclipse.microprofile.config.Config;
+import org.jboss.logging.Logger;
+
+/** Opens the Nacos gRPC port with the address and TLS settings of the HTTP API. */
+@Singleton
+class NacosStartup {
+  private static final Logger LOG = Logger.getLogger("muster");
+  private static final int PORT_OFFSET = 1_000;
+  private static final int PORT_MAX = 65_535;
+  private static final long LISTEN_SECONDS = 30;
+
+  private final Config config;
+  private final NacosServer server;
+  private final TlsConfigurationRegistry certificates;
+  private final ClientAuthentication clients;
+
+  NacosStartup(
+      Config config,
+      NacosServer server,
+      TlsConfigurationRegistry certificates,
+      ClientAuthentication clients) {
+    this.config = config;
+    this.server = server;
+    this.certificates = certificates;
+    this.clients = clients;
+  }
+
+  /**
+   * Runs after the other protocols have started, so that a derived port cannot take one of theirs.
+   */
+  void start(
+      @Observes @Priority(Interceptor.Priority.LIBRARY_AFTER) StartupEvent event,
+      NacosConfig nacos,
+      Ledger ledger,
+      MeterRegistry registry)
+      throws InterruptedException {
+    if (!nacos.enabled()) {
+      return;
+    }
+    String host = Exposure.host(config);
+    boolean secure = tls().isPresent();
+    int httpPort = httpPort(secure);
+    int port = nacos.port().orElse(httpPort <= 0 ? 0 : httpPort + PORT_OFFSET);
+    try {
+      server
+          .listen(options(host, port), () -> ledger.status().ready())
+          .toCompletionStage()
+          .toCompletableFuture()
+          .get(LISTEN_SECONDS, TimeUnit.SECONDS);
+    } catch (BindException | ExecutionException | TimeoutException failure) {
+      String problem =
+          "Cannot listen for Nacos clients on %s port %s: %s. Check muster.nacos.port, or set muster.nacos.enabled=false."
+              .formatted(
+                  host,
+                  port,
+                  StartFailures.oneLine(Objects.requireNonNullElse(failure.getCause(), failure)));
+      if (nacos.port().isPresent()) {
+        throw new CannotStartException(StartFailures.CONFIGURATION, problem, failure);
+      }
+      LOG.warn(problem);
+      return;
+    }
+    LOG.infof("Serving Nacos clients at %s port %d%s", host, server.port(), secure ? " (TLS)" : "");
+    Gauge.builder("muster.nacos.connections", server, NacosServer::connections)
+        .description("Nacos gRPC clients connected to this node")
+        .register(registry);
+  }
+
+  void renew(@Observes CertificateUpdatedEvent renewed) {
+    if (tls().filter(tls -> renewed.name().equals(tls.getName())).isPresent()) {
+      server
+          .updateTls(renewed.tlsConfiguration().getSSLOptions())
+          .onFailure(
+              failure ->
+                  LOG.warn("Cannot load the renewed certificate for Nacos clients", failure));
+    }
+  }
+
+  private HttpServerOptions options(String host, int port) throws BindException {
+    Optional<TlsConfiguration> tls = tls();
+    if (port < 0 || port > PORT_MAX) {
+      throw new BindException("the port is out of range");
+    }
+    // Vert.x would share the socket between both servers instead of failing.
+    if (port != 0 && (port == httpPort(false) || port == httpPort(tls.isPresent()))) {
+      throw new BindException("the HTTP API uses that port");
+    }
+    var options = new HttpServerOptions().setHost(host).setPort(port);
+    if (tls.isPresent()) {
+      TlsConfigUtils.configure(options, tls.get());
+      clients.customize(options);
+    } else if (!config
+        .getOptionalValue("quarkus.http.insecure-requests", String.class)
+        .orElse("enabled")
+        .equalsIgnoreCase("enabled")) {
+      throw new BindException("plain HTTP is disabled and quarkus.tls.key-store is not set");
+    }
+    return options;
+  }
+
+  private int httpPort(boolean secure) {
+    return config.getValue(secure ? "quarkus.http.ssl-port" : "quarkus.http.port", Integer.class);
+  }
+
+  private Optional<TlsConfiguration> tls() {
+    return config
+        .getOptionalValue("quarkus.http.tls-configuration-name", String.class)
+        .map(certificates::get)
+        .orElseGet(certificates::getDefault)
+        .filter(tls -> tls.getKeyStoreOptions() != null);
+  }
+}

@@ -1,0 +1,66 @@
+package dev.muster.protocol.nacos;
+
+import dev.muster.memory.Heap;
+import dev.muster.service.RequestLimits;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.impl.HttpServerRequestInternal;
+import io.vertx.core.http.impl.HttpServerRequestWrapper;
+import io.vertx.grpc.common.GrpcError;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Bounds the duration of a unary request, and the memory that all large requests use together. */
+final class BoundedRequest extends HttpServerRequestWrapper {
+  /** Health checks and registrations are smaller, and are never rejected. */
+  private static final int EXEMPT_BYTES = 16 << 10;
+
+  private final AtomicLong reservedByAll;
+  private long received;
+  private long reserved;
+  private boolean closed;
+
+  BoundedRequest(Vertx vertx, HttpServerRequest request, AtomicLong reservedByAll) {
+    super((HttpServerRequestInternal) request);
+    this.reservedByAll = reservedByAll;
+    long timer =
+        vertx.setTimer(RequestLimits.BODY_TIMEOUT_MILLIS, fired -> abort(GrpcError.CANCELLED));
+    request
+        .response()
+        .closeHandler(
+            ended -> {
+              closed = true;
+              vertx.cancelTimer(timer);
+              reservedByAll.addAndGet(-reserved);
+            });
+  }
+
+  @Override
+  public HttpServerRequest handler(Handler<Buffer> handler) {
+    return super.handler(
+        chunk -> {
+          if (!closed && reserve(chunk.length())) {
+            handler.handle(chunk);
+          } else {
+            abort(GrpcError.RESOURCE_EXHAUSTED);
+          }
+        });
+  }
+
+  private boolean reserve(int bytes) {
+    received += bytes;
+    if (received <= EXEMPT_BYTES) {
+      return true;
+    }
+    reserved += bytes;
+    return reservedByAll.addAndGet(bytes) <= Heap.REQUEST_BODY_BYTES;
+  }
+
+  private void abort(GrpcError error) {
+    if (!closed) {
+      closed = true;
+      response().reset(error.http2ResetCode);
+    }
+  }
+}

@@ -1,0 +1,23 @@
+package dev.muster.protocol.nacos;
+
+import dev.muster.config.transfer.NacosItems;
+import dev.muster.service.config.ItemKey;
+import java.util.Map;
+
+/**
+ * A configuration as the client names it, which notifications must repeat exactly, and its item.
+ */
+record ConfigId(String tenant, String group, String dataId, ItemKey key) {
+  static ConfigId of(Fields fields) {
+    String dataId = fields.required("dataId");
+    return new ConfigId(
+        fields.tenant(),
+        fields.group(),
+        dataId,
+        new ItemKey(fields.namespace(), NacosItems.name(fields.group(), dataId)));
+  }
+
+  Map<String, Object> toJson() {
+    return Map.of("tenant", tenant, "group", group, "dataId", dataId);
+  }
+}

@@ -1,0 +1,230 @@
+package dev.muster.protocol.nacos;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.muster.config.item.MetadataChange;
+import dev.muster.config.transfer.NacosItems;
+import dev.muster.core.Bytes;
+import dev.muster.core.Path;
+import dev.muster.ledger.Precondition;
+import dev.muster.service.Call;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.config.BatchPollService;
+import dev.muster.service.config.BatchPollService.ChangedItem;
+import dev.muster.service.config.ConfigService;
+import dev.muster.service.config.ConfigView;
+import dev.muster.service.config.ContentHashService;
+import dev.muster.service.config.ContentHashService.ContentHash;
+import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.PublishService;
+import dev.muster.service.config.Tracking;
+import dev.muster.service.watch.ReadOptions;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The configuration operations that gRPC and HTTP share. */
+@Singleton
+class ConfigOperations {
+  private static final ReadOptions LINEARIZABLE =
+      new ReadOptions(true, 0, List.of(), Duration.ZERO);
+
+  private final ConfigService configs;
+  private final PublishService publisher;
+  private final ContentHashService hashes;
+  private final BatchPollService polls;
+
+  ConfigOperations(
+      ConfigService configs,
+      PublishService publisher,
+      ContentHashService hashes,
+      BatchPollService polls) {
+    this.configs = configs;
+    this.publisher = publisher;
+    this.hashes = hashes;
+    this.polls = polls;
+  }
+
+  record ConfigText(String content, String type, String md5, boolean canary) {
+    Map<String, Object> toJson() {
+      return Map.of("content", content, "contentType", type, "md5", md5, "beta", canary);
+    }
+  }
+
+  /**
+   * The result of comparing a client's hashes with the server's.
+   *
+   * @param revisions the current revision of each configuration that the client may read
+   */
+  record Comparison(List<ConfigId> changed, Map<ConfigId, Long> revisions) {}
+
+  Uni<Versioned<ConfigText>> get(Call call, Fields request) {
+    ItemKey key = ConfigId.of(request).key();
+    return configs
+        .get(call, key, ReadOptions.LOCAL, new Tracking("", true))
+        .flatMap(
+            result -> {
+              boolean large = result.get().content().data().length() > Workers.INLINE_BYTES_MAX;
+              return Workers.run(large, () -> result.map(view -> text(key, view)).largeIf(large));
+            });
+  }
+
+  /**
+   * Publishes a configuration, on the condition that it has the hash {@code casMd5} if one is
+   * given.
+   */
+  Uni<?> publish(Call call, Fields request, Fields options, String casMd5) {
+    ItemKey key = ConfigId.of(request).key();
+    requireNoGrayRelease(options::text);
+    if (!options.text("encryptedDataKey").isEmpty()) {
+      throw ServiceException.invalidParameter(
+          "encryptedDataKey",
+          "is not supported. Remove the client's encryption plugin: Muster encrypts cipher- items itself");
+    }
+    byte[] content = request.required("content").getBytes(UTF_8);
+    // Clients send "text" when the application names no type.
+    String declared = options.text("type").toLowerCase(Locale.ROOT);
+    String type =
+        NacosItems.contentType(declared.equals("text") ? "" : declared, key.name(), content);
+    var metadata =
+        new MetadataChange(
+            emptyToNull(options.text("appName")),
+            emptyToNull(options.text("desc")),
+            null,
+            NacosItems.isEncrypted(key.name()) ? true : null);
+    return precondition(call, key, casMd5)
+        .flatMap(
+            condition ->
+                publisher.publish(call, key, type, Bytes.wrap(content), metadata, condition))
+        .onFailure(NacosErrors.is(ErrorCode.ALREADY_EXISTS))
+        .transform(
+            exists ->
+                new ServiceException(
+                    ErrorCode.REVISION_CONFLICT,
+                    "casMd5 does not match the current content. Read it again and retry."));
+  }
+
+  /** Removes a configuration. Succeeds if it does not exist. */
+  Uni<?> remove(Call call, Fields request) {
+    requireNoGrayRelease(request::text);
+    if (request.flag("beta", false)) {
+      throw grayRelease("beta");
+    }
+    return publisher
+        .delete(call, ConfigId.of(request).key(), new Precondition.None())
+        .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_ITEM))
+        .recoverWithNull();
+  }
+
+  /** Finds the configurations whose content does not have the entry's {@code md5}. */
+  Uni<Comparison> compare(Call call, List<Fields> entries) {
+    Map<ConfigId, String> known = new LinkedHashMap<>();
+    entries.forEach(entry -> known.put(ConfigId.of(entry), entry.text("md5")));
+    return hashes
+        .hash(call, known.keySet().stream().map(ConfigId::key).toList(), ReadOptions.LOCAL)
+        .map(
+            current -> {
+              var result = new Comparison(new ArrayList<>(), new HashMap<>());
+              known.forEach(
+                  (id, md5) -> {
+                    ContentHash hash = current.get().get(id.key());
+                    if (hash != null) {
+                      result.revisions.put(id, hash.revision());
+                      // A client would try to fetch a binary item forever.
+                      if (hash.md5() != null && !md5.equals(hash.md5())) {
+                        result.changed.add(id);
+                      }
+                    }
+                  });
+              return result;
+            });
+  }
+
+  /**
+   * Returns the new revisions as soon as any differs from the known one, or none at the timeout.
+   */
+  Uni<Map<ConfigId, Long>> awaitChange(Call call, Map<ConfigId, Long> known, Duration timeout) {
+    SortedMap<Path, Long> revisions = new TreeMap<>();
+    known.forEach((id, revision) -> revisions.merge(id.key().path(), revision, Math::min));
+    var ids = known.keySet().stream().collect(Collectors.groupingBy(ConfigId::key));
+    return polls
+        .<ChangedItem>await(
+            call,
+            revisions,
+            false,
+            ReadOptions.LOCAL.waitingFor(List.of(), timeout),
+            (key, item) -> item.get())
+        .map(
+            batch -> {
+              Map<ConfigId, Long> changed = new LinkedHashMap<>();
+              for (ChangedItem item : batch.get().changed()) {
+                ids.getOrDefault(new ItemKey(item.namespace(), item.name()), List.of())
+                    .forEach(id -> changed.put(id, item.revision()));
+              }
+              return changed;
+            });
+  }
+
+  /** Rejects a write meant for some clients. Ignoring its targeting would apply it to all. */
+  static void requireNoGrayRelease(UnaryOperator<String> parameters) {
+    for (String name : List.of("betaIps", "tag", "grayName")) {
+      if (!parameters.apply(name).isEmpty()) {
+        throw grayRelease(name);
+      }
+    }
+  }
+
+  private static ServiceException grayRelease(String parameter) {
+    return ServiceException.invalidParameter(
+        parameter, "is not supported. Use a Muster rollout instead");
+  }
+
+  /** As in Nacos, any hash can create a configuration that does not exist. */
+  private Uni<Precondition> precondition(Call call, ItemKey key, String md5) {
+    if (md5.isEmpty()) {
+      return Uni.createFrom().item(new Precondition.None());
+    }
+    return hashes
+        .hash(call, List.of(key), LINEARIZABLE)
+        .map(
+            current -> {
+              ContentHash hash = Objects.requireNonNull(current.get().get(key));
+              return md5.equals(hash.md5())
+                  ? new Precondition.Modified(hash.revision())
+                  : new Precondition.Absent();
+            });
+  }
+
+  private static ConfigText text(ItemKey key, ConfigView view) {
+    String text = view.content().text();
+    if (text == null) {
+      throw new ServiceException(
+          ErrorCode.UNSUPPORTED_FORMAT,
+          "Item '" + key.name() + "' is binary. Nacos clients can only read text.");
+    }
+    return new ConfigText(
+        text,
+        NacosItems.type(key.name(), view.content()),
+        ContentHashService.md5(text),
+        view.canary());
+  }
+
+  private static @Nullable String emptyToNull(String text) {
+    return text.isEmpty() ? null : text;
+  }
+}

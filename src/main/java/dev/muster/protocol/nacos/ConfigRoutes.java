@@ -1,0 +1,160 @@
+package dev.muster.protocol.nacos;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.config.delivery.Watchlist;
+import dev.muster.core.Limits;
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.protocol.http.adapter.Routes;
+import dev.muster.protocol.nacos.ConfigOperations.ConfigText;
+import dev.muster.service.Action;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Workers;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.net.URLEncoder;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The HTTP endpoints for configuration. */
+@Singleton
+class ConfigRoutes {
+  private static final String FIELD_SEPARATOR = "\u0002";
+  private static final String ENTRY_SEPARATOR = "\u0001";
+  private static final String LISTENING = "Listening-Configs";
+
+  /** A long poll ends this much before the client's own timeout. */
+  private static final long MARGIN_MILLIS = 500;
+
+  private final ConfigOperations configs;
+
+  ConfigRoutes(ConfigOperations configs) {
+    this.configs = configs;
+  }
+
+  void addTo(Routes routes) {
+    for (String path : List.of("v1/cs/configs", "v2/cs/config", "v3/admin/cs/config")) {
+      routes.post(
+          path, Action.CONFIG_PUT, HttpApi.form(HttpApi.CONFIG_FORM_BYTES_MAX, this::publish));
+      routes.delete(path, Action.CONFIG_DELETE, HttpApi.form(this::remove));
+    }
+    routes.get("v1/cs/configs", Action.READ, exchange -> get(exchange, ConfigText::content));
+    routes.get("v2/cs/config", Action.READ, exchange -> get(exchange, ConfigText::content));
+    routes.get("v3/client/cs/config", Action.READ, exchange -> get(exchange, ConfigText::toJson));
+    routes.post(
+        "v1/cs/configs/listener",
+        Action.READ,
+        HttpApi.form(RequestLimits.POLL_BODY_BYTES_MAX, this::listen));
+  }
+
+  private Uni<HttpResult> get(Exchange exchange, Function<ConfigText, Object> body) {
+    for (String mode : List.of("search", "show", "export", "exportV2", "beta")) {
+      if (exchange.has(mode)) {
+        throw ServiceException.invalidParameter(
+            mode, "belongs to the Nacos console, which is not supported");
+      }
+    }
+    return configs
+        .get(exchange.call(), Fields.of(exchange))
+        .flatMap(
+            result ->
+                Workers.run(
+                    result.large(),
+                    () ->
+                        HttpApi.ok(exchange, body.apply(result.get()))
+                            .withHeader("Config-Type", result.get().type())
+                            .withHeader("Content-MD5", result.get().md5())
+                            .withHeader("Cache-Control", "no-store")));
+  }
+
+  private Uni<HttpResult> publish(Exchange exchange, Fields fields) {
+    ConfigOperations.requireNoGrayRelease(exchange::header);
+    return configs
+        .publish(exchange.call(), fields, fields, fields.text("casMd5", exchange.header("casMd5")))
+        .replaceWith(HttpApi.ok(exchange, true));
+  }
+
+  private Uni<HttpResult> remove(Exchange exchange, Fields fields) {
+    return configs.remove(exchange.call(), fields).replaceWith(HttpApi.ok(exchange, true));
+  }
+
+  private Uni<HttpResult> listen(Exchange exchange, Fields fields) {
+    Duration timeout = timeout(exchange);
+    return configs
+        .compare(exchange.call(), decodeEntries(fields))
+        .flatMap(
+            result ->
+                !result.changed().isEmpty() || timeout.isZero()
+                    ? Uni.createFrom().item(result.changed())
+                    : configs
+                        .awaitChange(exchange.call(), result.revisions(), timeout)
+                        .map(changed -> List.copyOf(changed.keySet())))
+        .map(
+            changed ->
+                HttpApi.ok(
+                    exchange,
+                    URLEncoder.encode(
+                        changed.stream()
+                            .map(ConfigRoutes::encodeEntry)
+                            .collect(Collectors.joining()),
+                        UTF_8)));
+  }
+
+  private static Duration timeout(Exchange exchange) {
+    String header = exchange.header("Long-Pulling-Timeout");
+    if (header.isEmpty()
+        || Boolean.parseBoolean(exchange.header("Long-Pulling-Timeout-No-Hangup"))) {
+      return Duration.ZERO;
+    }
+    if (!header.matches("\\d{1,18}")) {
+      throw new ServiceException(
+          ErrorCode.INVALID_HEADER, "Long-Pulling-Timeout must be a number of milliseconds.");
+    }
+    return Duration.ofMillis(
+        Math.max(
+            0,
+            Math.min(
+                Long.parseLong(header) - MARGIN_MILLIS, RequestLimits.WAIT_SECONDS_MAX * 1_000L)));
+  }
+
+  private static List<Fields> decodeEntries(Fields request) {
+    List<Fields> entries = new ArrayList<>();
+    for (String entry :
+        request.required(LISTENING).split(ENTRY_SEPARATOR, Watchlist.ITEMS_MAX + 1)) {
+      if (entry.isEmpty()) {
+        continue;
+      }
+      Limits.atMost("nacos.listeners", entries.size() + 1L, Watchlist.ITEMS_MAX, "items");
+      String[] parts = entry.split(FIELD_SEPARATOR, 4);
+      if (parts.length < 3) {
+        throw ServiceException.invalidParameter(
+            LISTENING, "must list dataId%02group%02md5[%02tenant]%01");
+      }
+      ObjectNode json =
+          JsonNodeFactory.instance
+              .objectNode()
+              .put("dataId", parts[0])
+              .put("group", parts[1])
+              .put("md5", parts[2])
+              .put("tenant", parts.length > 3 ? parts[3] : "");
+      entries.add(new Fields(json, request.defaultNamespace()));
+    }
+    return entries;
+  }
+
+  private static String encodeEntry(ConfigId id) {
+    return id.dataId()
+        + FIELD_SEPARATOR
+        + id.group()
+        + (id.tenant().isEmpty() ? "" : FIELD_SEPARATOR + id.tenant())
+        + ENTRY_SEPARATOR;
+  }
+}

@@ -1,0 +1,239 @@
+package dev.muster.protocol.nacos;
+
+import dev.muster.access.Identity;
+import dev.muster.protocol.http.Authenticator;
+import dev.muster.service.Call;
+import dev.muster.service.Caller;
+import dev.muster.service.Policy;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Workers;
+import dev.muster.service.discovery.ConnectionLeases;
+import dev.muster.subscriber.ClientIdentity;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.subscription.UniEmitter;
+import io.vertx.core.Context;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.grpc.server.GrpcServerResponse;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client's HTTP/2 connection: its identity, push stream, watches and lease. All methods run on
+ * the connection's event loop.
+ *
+ * <p>Clients repeat their registrations and subscriptions on every new connection, so closing it is
+ * the way to recover from anything that this node cannot fix.
+ */
+final class Connection {
+  static final long TICK_MILLIS = 2_000;
+
+  /** Gives the client of a failed node time to notice, reconnect and register again. */
+  private static final long LEASE_MILLIS = 30_000;
+
+  /** Idle clients send a health check every 5 to 10 seconds. */
+  static final long SILENCE_MILLIS_MAX = 20_000;
+
+  /** Longer than an election takes. */
+  static final long UNREADY_MILLIS_MAX = 8_000;
+
+  private static final Duration ACK_TIMEOUT = Duration.ofSeconds(10);
+  private static final String APP_LABEL_PREFIX = "app_";
+  private static final String CLIENT_ID_LABEL = "muster.client";
+
+  private final String id = UUID.randomUUID().toString();
+  private final Support support;
+  private final HttpConnection transport;
+  private final Context loop;
+  private final String address;
+  private final ConnectionLeases.Lease lease;
+  private final Watches watches;
+  private final Map<String, UniEmitter<? super Boolean>> unacknowledged = new HashMap<>();
+  private final Map<String, String> labels = new HashMap<>();
+  private @Nullable GrpcServerResponse<Buffer, Buffer> stream;
+  private Supplier<Identity> credentials = () -> Caller.UNAUTHENTICATED;
+  private @Nullable String clientId;
+  private String clientVersion = "";
+  private long pushes;
+  private long silentMillis;
+  private long unreadyMillis;
+  private boolean closed;
+
+  /** The beans that every connection needs. */
+  @Singleton
+  record Support(
+      Policy policy,
+      Authenticator authenticator,
+      ConnectionLeases leases,
+      ConfigOperations configs,
+      NamingOperations naming) {}
+
+  Connection(Support support, HttpConnection transport, Context loop) {
+    this.support = support;
+    this.transport = transport;
+    this.loop = loop;
+    this.address = transport.remoteAddress().hostAddress();
+    this.lease = support.leases.create("Nacos client " + address, LEASE_MILLIS);
+    this.watches = new Watches(this, loop.owner(), support.configs, support.naming);
+  }
+
+  String id() {
+    return id;
+  }
+
+  ConnectionLeases.Lease lease() {
+    return lease;
+  }
+
+  Watches watches() {
+    return watches;
+  }
+
+  boolean isEstablished() {
+    return clientId != null && !closed;
+  }
+
+  /** Attaches the stream that carries pushes. Returns false if the connection already has one. */
+  boolean attach(GrpcServerResponse<Buffer, Buffer> pushStream) {
+    if (stream != null) {
+      return false;
+    }
+    stream = pushStream;
+    return true;
+  }
+
+  /** Handles a message on the push stream: the setup request or an acknowledgement. */
+  void receive(Payload message) {
+    markActive();
+    if (clientId == null && message.type().equals("ConnectionSetupRequest")) {
+      setUp(message);
+      return;
+    }
+    var push = unacknowledged.get(message.requestId());
+    if (push != null) {
+      push.complete(message.body().path("resultCode").asInt() == GrpcRequests.SUCCESS);
+    }
+  }
+
+  private void setUp(Payload setup) {
+    Fields fields = new Fields(setup.body(), "");
+    Fields reported = fields.object("labels");
+    reported
+        .toMap()
+        .forEach(
+            (name, value) -> {
+              if (name.startsWith(APP_LABEL_PREFIX)) {
+                labels.put(name.substring(APP_LABEL_PREFIX.length()), value);
+              }
+            });
+    String host = setup.clientIp().isEmpty() ? address : setup.clientIp();
+    String application = reported.text("AppName", "unknown");
+    String name =
+        labels.getOrDefault(
+            CLIENT_ID_LABEL, application.equals("unknown") ? host : application + "@" + host);
+    clientId = ClientIdentity.isName(name) ? name : address;
+    clientVersion = fields.text("clientVersion");
+    // Clients before 2.3 send no ability table, and cannot parse the acknowledgement.
+    if (setup.body().hasNonNull("abilityTable")) {
+      write(
+          Payload.encode(
+              "SetupAckRequest",
+              Map.of("abilityTable", Map.of("supportPersistentInstanceByGrpc", true))));
+    }
+  }
+
+  void markActive() {
+    silentMillis = 0;
+  }
+
+  Call unauthenticatedCall() {
+    return new Call(support.policy, Caller.at(address, clientVersion)).fromClient(clientId, labels);
+  }
+
+  /** Authenticates a request. Watches and the lease use the latest valid credentials. */
+  void authenticate(Call call, HttpServerRequest request, String token) {
+    Supplier<Identity> sent = support.authenticator.grpcCredentials(request, token);
+    call.authenticate(sent);
+    credentials = sent;
+  }
+
+  /** Starts a call on the client's behalf. Fails if its credentials are no longer valid. */
+  Call call() {
+    return unauthenticatedCall().authenticate(credentials);
+  }
+
+  /** Sends a request to the client, and returns whether the client confirmed it in time. */
+  Uni<Boolean> push(String type, Map<String, Object> fields, boolean large) {
+    String requestId = Long.toString(++pushes);
+    Map<String, Object> body = new HashMap<>(fields);
+    body.put("requestId", requestId);
+    return Workers.run(large, () -> Payload.encode(type, body))
+        .flatMap(
+            message ->
+                Uni.createFrom()
+                    .<Boolean>emitter(
+                        ack -> {
+                          long timer =
+                              loop.owner()
+                                  .setTimer(ACK_TIMEOUT.toMillis(), fired -> ack.complete(false));
+                          unacknowledged.put(requestId, ack);
+                          ack.onTermination(
+                              () -> {
+                                unacknowledged.remove(requestId);
+                                loop.owner().cancelTimer(timer);
+                              });
+                          write(message);
+                        }));
+  }
+
+  /** Returns whether the client has stopped reading pushes. */
+  boolean isCongested() {
+    return stream != null && !closed && stream.writeQueueFull();
+  }
+
+  private void write(Buffer message) {
+    if (stream != null && !closed) {
+      stream.write(message);
+    }
+  }
+
+  /** Renews the lease, or closes the connection if the client or this node has failed. */
+  void tick(boolean nodeReady) {
+    silentMillis += TICK_MILLIS;
+    unreadyMillis = nodeReady ? 0 : unreadyMillis + TICK_MILLIS;
+    try {
+      if (silentMillis > SILENCE_MILLIS_MAX) {
+        disconnected();
+      } else if (closed || unreadyMillis > UNREADY_MILLIS_MAX || !lease.renew(this::call)) {
+        reset();
+      }
+    } catch (ServiceException revoked) {
+      reset();
+    }
+  }
+
+  /** Closes the connection of a client that is gone, and removes its instances. */
+  void disconnected() {
+    if (!closed) {
+      lease.end();
+      reset();
+    }
+  }
+
+  /**
+   * Makes the client reconnect. Its instances stay until it takes them over or the lease expires.
+   */
+  void reset() {
+    if (!closed) {
+      closed = true;
+      watches.close();
+      transport.close();
+    }
+  }
+}

@@ -1,0 +1,128 @@
+package dev.muster.protocol.nacos;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.config.transfer.NacosItems;
+import dev.muster.core.Limits;
+import dev.muster.protocol.http.Json;
+import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.service.ServiceException;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The fields of a gRPC request or the parameters of an HTTP request. As in Nacos, an absent, null
+ * or empty field has its default value.
+ *
+ * @param defaultNamespace the Muster namespace for Nacos' {@code public} namespace
+ */
+record Fields(JsonNode json, String defaultNamespace) {
+  static Fields of(Exchange exchange) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    exchange.parameterNames().forEach(name -> json.put(name, exchange.parameter(name, "")));
+    return new Fields(json, exchange.namespace());
+  }
+
+  /** Returns the namespace as the client wrote it. Each API has its own name for the field. */
+  String tenant() {
+    return text("tenant", text("namespaceId", text("namespace")));
+  }
+
+  String namespace() {
+    String tenant = tenant();
+    return tenant.isEmpty() || tenant.equals("public") ? defaultNamespace : tenant;
+  }
+
+  String group() {
+    return text("group", text("groupName", NacosItems.DEFAULT_GROUP));
+  }
+
+  String text(String name) {
+    return text(name, "");
+  }
+
+  String text(String name, String otherwise) {
+    JsonNode value = json.path(name);
+    if (value.isContainerNode()) {
+      throw ServiceException.invalidParameter(name, "must not be an object or an array");
+    }
+    return value.isNull() || value.asText().isEmpty() ? otherwise : value.asText();
+  }
+
+  String required(String name) {
+    String value = text(name);
+    if (value.isEmpty()) {
+      throw ServiceException.invalidParameter(name, "is required");
+    }
+    return value;
+  }
+
+  boolean flag(String name, boolean otherwise) {
+    return switch (text(name).toLowerCase(Locale.ROOT)) {
+      case "" -> otherwise;
+      case "true" -> true;
+      case "false" -> false;
+      default -> throw ServiceException.invalidParameter(name, "must be true or false");
+    };
+  }
+
+  int integer(String name, int otherwise) {
+    return text(name).isEmpty() ? otherwise : integer(name);
+  }
+
+  int integer(String name) {
+    try {
+      return Integer.parseInt(required(name));
+    } catch (NumberFormatException malformed) {
+      throw ServiceException.invalidParameter(name, "must be an integer");
+    }
+  }
+
+  /** Returns a nested object, which HTTP clients send as JSON text or as {@code a=1,b=2}. */
+  Fields object(String name) {
+    if (json.path(name).isObject()) {
+      return new Fields(json.path(name), defaultNamespace);
+    }
+    String text = text(name).strip();
+    if (text.startsWith("{")) {
+      return new Fields(Json.decode(text.getBytes(UTF_8), JsonNode.class), defaultNamespace);
+    }
+    ObjectNode object = JsonNodeFactory.instance.objectNode();
+    if (!text.isEmpty() && !text.equals("null")) {
+      for (String pair : text.split(",", -1)) {
+        String[] parts = pair.split("=", 2);
+        if (parts.length < 2) {
+          throw ServiceException.invalidParameter(name, "must be a JSON object");
+        }
+        object.put(parts[0], parts[1]);
+      }
+    }
+    return new Fields(object, defaultNamespace);
+  }
+
+  List<Fields> list(String name, int sizeMax) {
+    JsonNode array = json.path(name);
+    if (!array.isArray()) {
+      throw ServiceException.invalidParameter(name, "must be an array");
+    }
+    Limits.atMost("nacos." + name, array.size(), sizeMax, "entries");
+    return array.valueStream().map(entry -> new Fields(entry, defaultNamespace)).toList();
+  }
+
+  /** Returns all fields that are not null. */
+  SortedMap<String, String> toMap() {
+    SortedMap<String, String> map = new TreeMap<>();
+    json.forEachEntry(
+        (name, value) -> {
+          if (!value.isNull()) {
+            map.put(name, text(name));
+          }
+        });
+    return map;
+  }
+}

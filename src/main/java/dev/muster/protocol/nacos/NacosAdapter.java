@@ -1,0 +1,98 @@
+package dev.muster.protocol.nacos;
+
+import dev.muster.access.Address;
+import dev.muster.access.Admittance;
+import dev.muster.access.Tokens;
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.protocol.http.adapter.HttpAdapter;
+import dev.muster.service.Action;
+import dev.muster.service.ServiceException;
+import dev.muster.service.access.SignInService;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Map;
+
+/** Serves Nacos' HTTP APIs under {@code /nacos}, including the login that gRPC clients use. */
+@Singleton
+class NacosAdapter extends HttpAdapter {
+  /** How long clients wait before they log in again. The token itself keeps its own expiry. */
+  private static final int LOGIN_SECONDS = 18_000;
+
+  private final Admittance admittance;
+  private final SignInService signIns;
+
+  NacosAdapter(
+      NacosConfig config,
+      Support support,
+      Admittance admittance,
+      SignInService signIns,
+      ConfigRoutes configs,
+      NamingRoutes naming) {
+    super("nacos", "/nacos/", config, support);
+    this.admittance = admittance;
+    this.signIns = signIns;
+    configs.addTo(routes);
+    naming.addTo(routes);
+    for (String path : List.of("v1/auth/login", "v1/auth/users/login", "v3/auth/user/login")) {
+      routes.unauthenticated(HttpMethod.POST, path, Action.SIGN_IN, HttpApi.form(this::login));
+    }
+    routes.unauthenticated(
+        HttpMethod.GET,
+        "v1/ns/operator/metrics",
+        Action.BROWSE,
+        exchange -> exchange.constant(HttpApi.ok(exchange, Map.of("status", "UP"))));
+  }
+
+  @Override
+  public int bodyBytesMax(HttpServerRequest request) {
+    return HttpApi.CONFIG_FORM_BYTES_MAX;
+  }
+
+  @Override
+  protected String token(Exchange exchange) {
+    return exchange.parameter("accessToken", exchange.header("accessToken"));
+  }
+
+  @Override
+  protected String namespace(Exchange exchange) {
+    return Fields.of(exchange).namespace();
+  }
+
+  @Override
+  protected HttpResult encode(RoutingContext context, ServiceException error) {
+    return HttpApi.error(context, NacosErrors.status(error), error);
+  }
+
+  /**
+   * Verifies the password as a token, and returns it. A node without authentication accepts any.
+   */
+  private Uni<HttpResult> login(Exchange exchange, Fields fields) {
+    String password = fields.text("password");
+    if (admittance != Admittance.TOKENS && !password.contains(Tokens.PREFIX)) {
+      return exchange.constant(loggedIn(fields, "anonymous"));
+    }
+    return signIns
+        .withToken(exchange.call().about(Address.of("nacos")), password)
+        .replaceWith(loggedIn(fields, password));
+  }
+
+  private static HttpResult loggedIn(Fields request, String token) {
+    return HttpResult.of(200)
+        .withHeader("Cache-Control", "no-store")
+        .withJson(
+            Map.of(
+                "accessToken",
+                token,
+                "tokenTtl",
+                LOGIN_SECONDS,
+                "globalAdmin",
+                false,
+                "username",
+                request.text("username")));
+  }
+}

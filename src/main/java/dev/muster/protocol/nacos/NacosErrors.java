@@ -1,0 +1,37 @@
+package dev.muster.protocol.nacos;
+
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import java.util.function.Predicate;
+
+/** Maps errors to the codes that Nacos clients act on. */
+final class NacosErrors {
+  static final int FORBIDDEN = 403;
+  private static final int CONFIG_NOT_FOUND = 300;
+
+  private NacosErrors() {}
+
+  static Predicate<Throwable> is(ErrorCode code) {
+    return failure -> failure instanceof ServiceException error && error.code() == code;
+  }
+
+  /** Returns the HTTP status. Clients log in again after a 403, but not after a 401. */
+  static int status(ServiceException error) {
+    return error.status() == 401 ? FORBIDDEN : error.status();
+  }
+
+  static int grpcCode(ServiceException error) {
+    return error.code() == ErrorCode.UNKNOWN_ITEM ? CONFIG_NOT_FOUND : status(error);
+  }
+
+  /** Returns the {@code code} of a response of the v2 and v3 HTTP APIs. */
+  static int envelopeCode(ServiceException error) {
+    return switch (status(error)) {
+      case FORBIDDEN -> 10_001;
+      case 400, 413, 422 -> 20_002;
+      case 404 -> error.code() == ErrorCode.UNKNOWN_INSTANCE ? 21_003 : 20_004;
+      case 409, 412 -> 20_005;
+      default -> 30_000;
+    };
+  }
+}

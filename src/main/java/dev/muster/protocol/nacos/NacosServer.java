@@ -1,0 +1,234 @@
+package dev.muster.protocol.nacos;
+
+import dev.muster.core.LimitExceededException;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Workers;
+import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
+import io.vertx.core.AbstractVerticle;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.core.net.SSLOptions;
+import io.vertx.core.tracing.TracingPolicy;
+import io.vertx.grpc.server.GrpcServer;
+import io.vertx.grpc.server.GrpcServerOptions;
+import io.vertx.grpc.server.GrpcServerRequest;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Singleton;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** The gRPC port of Nacos 2 and 3 clients. */
+@Singleton
+public class NacosServer {
+  private static final int CONNECTIONS_MAX = 20_000;
+  private static final int STREAMS_PER_CONNECTION_MAX = 64;
+
+  /** Fits the largest item with its JSON escapes. */
+  private static final int REQUEST_BYTES_MAX = 2 * RequestLimits.BODY_BYTES_MAX;
+
+  /** The push stream receives only the setup request and acknowledgements. */
+  private static final int STREAM_MESSAGE_BYTES_MAX = 16 << 10;
+
+  /** Closes sockets that never start HTTP/2. */
+  private static final int IDLE_SECONDS = 60;
+
+  private static final String UNARY = "/Request/request";
+  private static final String STREAM = "/BiRequestStream/requestBiStream";
+
+  private final Vertx vertx;
+  private final Connection.Support support;
+  private final GrpcRequests requests;
+  private final List<HttpServer> servers = new CopyOnWriteArrayList<>();
+  private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+  private final AtomicInteger connectionCount = new AtomicInteger();
+  private final AtomicLong reservedBytes = new AtomicLong();
+  private volatile boolean stopping;
+
+  NacosServer(Vertx vertx, Connection.Support support, GrpcRequests requests) {
+    this.vertx = vertx;
+    this.support = support;
+    this.requests = requests;
+  }
+
+  /**
+   * Listens on one event loop per processor.
+   *
+   * @param options the address and TLS settings
+   * @param ready whether this node is in touch with the cluster; if not, clients are sent elsewhere
+   */
+  public Future<?> listen(HttpServerOptions options, BooleanSupplier ready) {
+    options
+        .setUseAlpn(true)
+        .setIdleTimeout(IDLE_SECONDS)
+        .setTracingPolicy(TracingPolicy.IGNORE)
+        .getInitialSettings()
+        .setMaxConcurrentStreams(STREAMS_PER_CONNECTION_MAX);
+    // Listeners cannot share a port that the kernel picks.
+    int instances = options.getPort() == 0 ? 1 : Runtime.getRuntime().availableProcessors();
+    return vertx.deployVerticle(
+        () -> new Listener(options, () -> !stopping && ready.getAsBoolean()),
+        new DeploymentOptions().setInstances(instances));
+  }
+
+  public int port() {
+    return servers.get(0).actualPort();
+  }
+
+  public int connections() {
+    return connectionCount.get();
+  }
+
+  long reservedBytes() {
+    return reservedBytes.get();
+  }
+
+  /** Uses a renewed certificate for new connections. */
+  public Future<?> updateTls(SSLOptions options) {
+    return Future.all(servers.stream().map(server -> server.updateSSLOptions(options)).toList());
+  }
+
+  /** Sends clients to other nodes. Their instances stay registered while they move. */
+  void stop(@Observes ShutdownDelayInitiatedEvent event) {
+    stopping = true;
+    forEachConnection(Connection::reset);
+  }
+
+  /** Runs an action for every connection, on that connection's event loop. */
+  void forEachConnection(Consumer<Connection> action) {
+    listeners.forEach(listener -> listener.forEach(action));
+  }
+
+  /** Serves the connections of one event loop. */
+  private final class Listener extends AbstractVerticle {
+    private final HttpServerOptions options;
+    private final BooleanSupplier ready;
+    private final Map<HttpConnection, Connection> connections = new HashMap<>();
+
+    Listener(HttpServerOptions options, BooleanSupplier ready) {
+      this.options = options;
+      this.ready = ready;
+    }
+
+    @Override
+    public void start(Promise<Void> started) {
+      getVertx()
+          .createHttpServer(options)
+          .connectionHandler(this::accept)
+          .requestHandler(this::route)
+          .listen()
+          .onSuccess(
+              server -> {
+                servers.add(server);
+                listeners.add(this);
+                getVertx().setPeriodic(Connection.TICK_MILLIS, fired -> tick());
+              })
+          .<Void>mapEmpty()
+          .onComplete(started);
+    }
+
+    private void tick() {
+      boolean nodeReady = ready.getAsBoolean();
+      forEach(connection -> connection.tick(nodeReady));
+    }
+
+    void forEach(Consumer<Connection> action) {
+      context.runOnContext(ignored -> List.copyOf(connections.values()).forEach(action));
+    }
+
+    private void accept(HttpConnection transport) {
+      if (connectionCount.get() >= CONNECTIONS_MAX) {
+        transport.close();
+        return;
+      }
+      var connection = new Connection(support, transport, context);
+      connections.put(transport, connection);
+      connectionCount.incrementAndGet();
+      transport.closeHandler(
+          closed -> {
+            connections.remove(transport);
+            connectionCount.decrementAndGet();
+            connection.disconnected();
+          });
+    }
+
+    private void route(HttpServerRequest http) {
+      Connection connection = connections.get(http.connection());
+      String encoding = http.getHeader("grpc-encoding");
+      if (connection == null || !isNacosCall(http)) {
+        http.response().setStatusCode(404).end("This port serves only Nacos gRPC clients.\n");
+      } else if (encoding != null && !encoding.equals("identity")) {
+        // The size limits would not apply to the decompressed message.
+        http.response().setStatusCode(415).end("Compressed messages are not supported.\n");
+      } else if (http.path().equals(UNARY)) {
+        grpc(REQUEST_BYTES_MAX)
+            .callHandler(call -> unary(connection, http, call))
+            .handle(new BoundedRequest(getVertx(), http, reservedBytes));
+      } else {
+        grpc(STREAM_MESSAGE_BYTES_MAX).callHandler(call -> stream(connection, call)).handle(http);
+      }
+    }
+
+    private GrpcServer grpc(int messageBytesMax) {
+      return GrpcServer.server(
+          getVertx(), new GrpcServerOptions().setMaxMessageSize(messageBytesMax));
+    }
+
+    private void unary(
+        Connection connection, HttpServerRequest http, GrpcServerRequest<Buffer, Buffer> call) {
+      call.handler(
+          message -> {
+            call.handler(null);
+            Workers.resumeHere(requests.handle(connection, http, message, ready))
+                .subscribe()
+                .with(
+                    response -> {
+                      if (!http.response().closed() && !http.response().ended()) {
+                        call.response().end(response);
+                      }
+                    });
+          });
+    }
+  }
+
+  /** Browsers send an Origin with every POST, so a web page cannot reach this port. */
+  private static boolean isNacosCall(HttpServerRequest http) {
+    return http.version() == HttpVersion.HTTP_2
+        && http.method().equals(HttpMethod.POST)
+        && !http.headers().contains("origin")
+        && (UNARY.equals(http.path()) || STREAM.equals(http.path()));
+  }
+
+  private static void stream(Connection connection, GrpcServerRequest<Buffer, Buffer> call) {
+    if (!connection.attach(call.response())) {
+      connection.reset();
+      return;
+    }
+    call.endHandler(ended -> connection.disconnected());
+    call.errorHandler(error -> connection.disconnected());
+    call.invalidMessageHandler(invalid -> connection.reset());
+    call.handler(
+        message -> {
+          try {
+            connection.receive(Payload.decode(message));
+          } catch (ServiceException | LimitExceededException malformed) {
+            connection.reset();
+          }
+        });
+  }
+}

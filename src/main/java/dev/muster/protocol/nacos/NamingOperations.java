@@ -1,0 +1,185 @@
+package dev.muster.protocol.nacos;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import dev.muster.config.transfer.NacosItems;
+import dev.muster.core.Limits;
+import dev.muster.discovery.Presence;
+import dev.muster.discovery.Registration;
+import dev.muster.discovery.Selection;
+import dev.muster.protocol.http.ResponseCache;
+import dev.muster.service.Call;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.discovery.CatalogService;
+import dev.muster.service.discovery.RegistrationService;
+import dev.muster.service.discovery.ServiceSet;
+import dev.muster.service.discovery.ServiceView;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The discovery operations that gRPC and HTTP share. */
+@Singleton
+class NamingOperations {
+  /** How often clients that get no pushes should poll. */
+  private static final int CACHE_MILLIS = 3_000;
+
+  private static final int CLUSTERS_CHARS_MAX = 1_024;
+  private static final int PAGE_SIZE_DEFAULT = 20;
+
+  private final CatalogService catalog;
+  private final RegistrationService registrations;
+  private final ResponseCache cache;
+
+  NamingOperations(CatalogService catalog, RegistrationService registrations, ResponseCache cache) {
+    this.catalog = catalog;
+    this.registrations = registrations;
+    this.cache = cache;
+  }
+
+  /** Selects enabled instances. {@code clusters} is a comma-separated list, or empty for all. */
+  record InstanceQuery(ServiceId service, String clusters, boolean healthyOnly) {
+    static InstanceQuery of(Fields fields) {
+      String clusters = fields.text("clusters", fields.text("cluster", fields.text("clusterName")));
+      Limits.atMost("nacos.clusters", clusters.length(), CLUSTERS_CHARS_MAX, "characters");
+      return new InstanceQuery(ServiceId.of(fields), clusters, fields.flag("healthyOnly", false));
+    }
+
+    /** Wraps a result. The name includes the group over HTTP, but not over gRPC. */
+    Map<String, Object> serviceInfo(String name, RawValue hosts) {
+      return Map.of(
+          "name",
+          name,
+          "groupName",
+          service.group(),
+          "clusters",
+          clusters,
+          "hosts",
+          hosts,
+          "cacheMillis",
+          CACHE_MILLIS,
+          "lastRefTime",
+          System.currentTimeMillis(),
+          "checksum",
+          "",
+          "allIPs",
+          false,
+          "reachProtectionThreshold",
+          false,
+          "valid",
+          true);
+    }
+
+    private boolean matches(JsonNode host) {
+      return host.path("enabled").asBoolean()
+          && (!healthyOnly || host.path("healthy").asBoolean())
+          && (clusters.isEmpty()
+              || List.of(clusters.split(",")).contains(host.path("clusterName").asText()));
+    }
+  }
+
+  /**
+   * Returns the matching instances as a JSON array, which is encoded once for all subscribers.
+   *
+   * @param subscription identifies a subscription that drains wait for; null for a one-off read
+   */
+  Uni<Versioned<RawValue>> hosts(
+      Call call, InstanceQuery query, ReadOptions options, @Nullable String subscription) {
+    return catalog.instances(
+        call,
+        query.service.key(),
+        options,
+        subscription,
+        view -> Observation.of(view.version(), () -> encode(query, view)).slowIf(view.isLarge()));
+  }
+
+  Uni<Versioned<JsonNode>> instance(Call call, Fields request) {
+    ServiceId service = ServiceId.of(request);
+    return catalog
+        .instance(call, NacosInstances.key(service, request), ReadOptions.LOCAL)
+        .map(result -> result.map(found -> NacosInstances.encode(service, found.view())));
+  }
+
+  /** Returns the number of services in a group, and a page of their names as {@code listField}. */
+  Uni<Versioned<Map<String, Object>>> services(Call call, Fields request, String listField) {
+    if (!request.object("selector").text("expression").isEmpty()) {
+      throw ServiceException.invalidParameter("selector", "is not supported");
+    }
+    String group = request.group();
+    long size = Math.max(0, request.integer("pageSize", PAGE_SIZE_DEFAULT));
+    long offset = (Math.max(1, request.integer("pageNo", 1)) - 1) * size;
+    return catalog.services(
+        call,
+        request.namespace(),
+        null,
+        ReadOptions.LOCAL,
+        all ->
+            Observation.of(
+                    all.version(),
+                    () -> {
+                      List<String> names = names(all, group);
+                      return Map.<String, Object>of(
+                          "count",
+                          names.size(),
+                          listField,
+                          names.stream().skip(offset).limit(size).toList());
+                    })
+                .slowIf(all.isLarge()));
+  }
+
+  /** Registers an instance that does not depend on a connection. */
+  Uni<?> register(Call call, ServiceId service, Fields instance, Presence presence) {
+    return registrations.register(
+        call,
+        NacosInstances.key(service, instance),
+        new Registration(NacosInstances.decode(instance), presence));
+  }
+
+  Uni<?> update(Call call, Fields request) {
+    return registrations.edit(
+        call,
+        NacosInstances.key(ServiceId.of(request), request),
+        current -> NacosInstances.update(current, request));
+  }
+
+  Uni<?> renew(Call call, ServiceId service, Fields instance) {
+    return registrations.renew(call, NacosInstances.key(service, instance), null);
+  }
+
+  /** Removes an instance. Succeeds if it does not exist. */
+  Uni<?> deregister(Call call, ServiceId service, Fields instance) {
+    return registrations
+        .deregister(call, NacosInstances.key(service, instance), null)
+        .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_INSTANCE))
+        .recoverWithNull();
+  }
+
+  private RawValue encode(InstanceQuery query, ServiceView view) {
+    byte[] json =
+        cache.json(
+            "nacos\n" + query,
+            view.identity(),
+            () ->
+                view.select(Selection.ALL)
+                    .map(instance -> NacosInstances.encode(query.service, instance))
+                    .filter(query::matches)
+                    .toList());
+    return new RawValue(new String(json, UTF_8));
+  }
+
+  private static List<String> names(ServiceSet all, String group) {
+    return all.services().stream()
+        .map(view -> ServiceId.parse(view.namespace(), NacosItems.DEFAULT_GROUP, view.name()))
+        .filter(id -> id.group().equals(group))
+        .map(ServiceId::name)
+        .toList();
+  }
+}

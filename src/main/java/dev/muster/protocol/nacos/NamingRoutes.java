@@ -1,0 +1,134 @@
+package dev.muster.protocol.nacos;
+
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.Presence;
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.protocol.http.adapter.Routes;
+import dev.muster.protocol.nacos.NamingOperations.InstanceQuery;
+import dev.muster.service.Action;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.Errors;
+import dev.muster.service.watch.ReadOptions;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Map;
+
+/** The HTTP endpoints for discovery. Ephemeral instances have a lease that heartbeats renew. */
+@Singleton
+class NamingRoutes {
+  private static final int BEAT_MILLIS = 5_000;
+  private static final int UNHEALTHY_AFTER_MILLIS = 15_000;
+  private static final int REMOVED_AFTER_MILLIS = 30_000;
+  private static final int BEAT_OK = 10_200;
+
+  /** Makes the client register again. */
+  private static final int BEAT_UNKNOWN = 20_404;
+
+  private final NamingOperations naming;
+
+  NamingRoutes(NamingOperations naming) {
+    this.naming = naming;
+  }
+
+  void addTo(Routes routes) {
+    for (String api : List.of("v1", "v2", "v3/client", "v3/admin")) {
+      String path = api + "/ns/instance";
+      routes.post(path, Action.INSTANCE_PUT, HttpApi.form(this::registerOrRenew));
+      routes.put(path, Action.INSTANCE_PUT, HttpApi.form(this::update));
+      routes.delete(path, Action.INSTANCE_DELETE, HttpApi.form(this::deregister));
+      routes.get(
+          path,
+          Action.READ,
+          exchange ->
+              HttpApi.respond(exchange, naming.instance(exchange.call(), Fields.of(exchange))));
+      routes.get(
+          path + "/list", Action.READ, exchange -> instances(exchange, api.startsWith("v3")));
+    }
+    routes.put("v1/ns/instance/beat", Action.INSTANCE_PUT, HttpApi.form(this::beat));
+    routes.get("v1/ns/service/list", Action.READ, exchange -> services(exchange, "doms"));
+    routes.get("v2/ns/service/list", Action.READ, exchange -> services(exchange, "services"));
+  }
+
+  private Uni<HttpResult> registerOrRenew(Exchange exchange, Fields fields) {
+    ServiceId service = ServiceId.of(fields);
+    Uni<?> write =
+        fields.flag("heartBeat", false)
+            ? naming.renew(exchange.call(), service, fields)
+            : naming.register(exchange.call(), service, fields, presence(fields));
+    return write
+        .replaceWith(HttpApi.ok(exchange, "ok"))
+        .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_INSTANCE))
+        .recoverWithItem(unknown -> HttpApi.error(exchange.context(), 200, Errors.of(unknown)));
+  }
+
+  private Uni<HttpResult> update(Exchange exchange, Fields fields) {
+    return naming.update(exchange.call(), fields).replaceWith(HttpApi.ok(exchange, "ok"));
+  }
+
+  private Uni<HttpResult> deregister(Exchange exchange, Fields fields) {
+    return naming
+        .deregister(exchange.call(), ServiceId.of(fields), fields)
+        .replaceWith(HttpApi.ok(exchange, "ok"));
+  }
+
+  /** Renews a lease. A heartbeat that describes its instance also registers it if it is unknown. */
+  private Uni<HttpResult> beat(Exchange exchange, Fields fields) {
+    ServiceId service = ServiceId.of(fields);
+    Fields beat = fields.object("beat");
+    boolean light = beat.json().isEmpty();
+    int interval = beat.object("metadata").integer("preserved.heart.beat.interval", BEAT_MILLIS);
+    return naming
+        .renew(exchange.call(), service, light ? fields : beat)
+        .replaceWith(BEAT_OK)
+        .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_INSTANCE))
+        .recoverWithUni(
+            () ->
+                light
+                    ? Uni.createFrom().item(BEAT_UNKNOWN)
+                    : naming
+                        .register(exchange.call(), service, beat, presence(beat))
+                        .replaceWith(BEAT_OK))
+        .map(
+            code ->
+                HttpApi.ok(
+                    exchange,
+                    Map.of(
+                        "code", code, "clientBeatInterval", interval, "lightBeatEnabled", false)));
+  }
+
+  private Uni<HttpResult> instances(Exchange exchange, boolean hostsOnly) {
+    InstanceQuery query = InstanceQuery.of(Fields.of(exchange));
+    return HttpApi.respond(
+        exchange,
+        naming
+            .hosts(exchange.call(), query, ReadOptions.LOCAL, null)
+            .map(
+                result ->
+                    result.<Object>map(
+                        hosts ->
+                            hostsOnly
+                                ? hosts
+                                : query.serviceInfo(query.service().groupedName(), hosts))));
+  }
+
+  private Uni<HttpResult> services(Exchange exchange, String listField) {
+    return HttpApi.respond(
+        exchange, naming.services(exchange.call(), Fields.of(exchange), listField));
+  }
+
+  private static Presence presence(Fields instance) {
+    if (!instance.flag("ephemeral", true)) {
+      return new Presence.Persistent();
+    }
+    Fields metadata = instance.object("metadata");
+    long ttl =
+        Math.max(
+            DiscoveryLimits.TTL_MILLIS_MIN,
+            metadata.integer("preserved.heart.beat.timeout", UNHEALTHY_AFTER_MILLIS));
+    return new Presence.Lease(
+        ttl,
+        Math.max(0, metadata.integer("preserved.ip.delete.timeout", REMOVED_AFTER_MILLIS) - ttl));
+  }
+}

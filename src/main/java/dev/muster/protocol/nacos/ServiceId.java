@@ -1,0 +1,29 @@
+package dev.muster.protocol.nacos;
+
+import dev.muster.config.transfer.NacosItems;
+import dev.muster.service.discovery.ServiceKey;
+
+/** A Nacos service. Outside the default group, its Muster name is {@code group@@name}. */
+record ServiceId(String namespace, String group, String name) {
+  private static final String SEPARATOR = "@@";
+
+  static ServiceId of(Fields fields) {
+    return parse(fields.namespace(), fields.group(), fields.required("serviceName"));
+  }
+
+  /** Parses a name that may include its group. */
+  static ServiceId parse(String namespace, String defaultGroup, String name) {
+    String[] parts = name.split(SEPARATOR, 2);
+    return parts.length == 1
+        ? new ServiceId(namespace, defaultGroup, name)
+        : new ServiceId(namespace, parts[0], parts[1]);
+  }
+
+  String groupedName() {
+    return group + SEPARATOR + name;
+  }
+
+  ServiceKey key() {
+    return new ServiceKey(namespace, group.equals(NacosItems.DEFAULT_GROUP) ? name : groupedName());
+  }
+}

@@ -1,0 +1,195 @@
+package dev.muster.service.discovery;
+
+import dev.muster.access.Verb;
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.core.Guard;
+import dev.muster.core.Life;
+import dev.muster.core.Node;
+import dev.muster.core.State;
+import dev.muster.discovery.Discovery;
+import dev.muster.discovery.Instance;
+import dev.muster.discovery.InstanceEdits;
+import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.Presence;
+import dev.muster.discovery.Registration;
+import dev.muster.ledger.Ledger;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.Versioned;
+import dev.muster.service.session.KeepAlive;
+import dev.muster.service.watch.WaitingCalls;
+import dev.muster.session.Sessions;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Binds the instances that a client registers over one connection to one session. */
+@Singleton
+public class ConnectionLeases {
+  private final Ledger ledger;
+  private final Discovery discovery;
+  private final Sessions sessions;
+  private final WaitingCalls waiting;
+
+  ConnectionLeases(Ledger ledger, Discovery discovery, Sessions sessions, WaitingCalls waiting) {
+    this.ledger = ledger;
+    this.discovery = discovery;
+    this.sessions = sessions;
+    this.waiting = waiting;
+  }
+
+  /** Creates a lease. Its session is opened by the first registration. */
+  public Lease create(String owner, long ttlMillis) {
+    return new Lease(owner, ttlMillis);
+  }
+
+  /**
+   * One connection's registrations. A newer connection takes an instance over by registering the
+   * same id, after which this lease can no longer remove it. Call it from one thread.
+   */
+  public final class Lease {
+    private final String owner;
+    private final long ttlMillis;
+    private final Map<ServiceKey, Set<InstanceKey>> registered = new ConcurrentHashMap<>();
+
+    /** Writes run one after another, in the order of their requests. */
+    private CompletableFuture<?> lastWrite = CompletableFuture.completedFuture(null);
+
+    private volatile @Nullable OpenSession session;
+
+    private record OpenSession(Presence.Bound presence, KeepAlive keepAlive) {}
+
+    private Lease(String owner, long ttlMillis) {
+      this.owner = owner;
+      this.ttlMillis = ttlMillis;
+    }
+
+    /** Replaces this connection's instances of a service, and returns their number. */
+    public Uni<Versioned<Integer>> replace(
+        Call call, ServiceKey service, Map<InstanceKey, Instance> instances) {
+      return call.perform(
+              instances.isEmpty() ? Action.INSTANCE_DELETE : Action.INSTANCE_PUT, service.address())
+          .submit(
+              () -> {
+                var write =
+                    lastWrite
+                        .thenCompose(previous -> open(call))
+                        .thenCompose(presence -> write(presence, service, instances));
+                lastWrite = write.exceptionally(failure -> null);
+                return write.thenApply(done -> instances.size());
+              },
+              count -> Versioned.at(ledger.local().revision(), count));
+    }
+
+    /**
+     * Renews the session. Returns false if the client must register again, because the session
+     * expired, an instance was removed or a permission was revoked.
+     */
+    public boolean renew(Supplier<Call> client) {
+      OpenSession open = session;
+      if (open == null) {
+        return true;
+      }
+      if (open.keepAlive.hasEnded() || (lastWrite.isDone() && !isIntact(client.get()))) {
+        return false;
+      }
+      open.keepAlive.renew();
+      return true;
+    }
+
+    /** Removes the instances that this lease still owns, once pending writes have finished. */
+    public void end() {
+      lastWrite =
+          lastWrite.thenRun(
+              () -> {
+                OpenSession open = session;
+                if (open != null) {
+                  open.keepAlive.endAfterDisconnect();
+                }
+              });
+    }
+
+    private boolean isIntact(Call call) {
+      State state = ledger.local();
+      return registered.entrySet().stream()
+          .allMatch(
+              entry -> {
+                Node service = state.tree().find(entry.getKey().path());
+                return call.may(Verb.REGISTER, entry.getKey().address())
+                    && service != null
+                    && entry.getValue().stream().allMatch(key -> service.child(key.id()) != null);
+              });
+    }
+
+    private CompletableFuture<Presence.Bound> open(Call call) {
+      OpenSession open = session;
+      if (open != null) {
+        return CompletableFuture.completedFuture(open.presence);
+      }
+      return sessions
+          .open(ttlMillis, owner)
+          .thenApply(
+              opened -> {
+                var presence = new Presence.Bound(opened.id(), opened.secret());
+                session =
+                    new OpenSession(
+                        presence,
+                        new KeepAlive(ledger, sessions, waiting, call, opened.id(), ttlMillis));
+                return presence;
+              });
+    }
+
+    /** Adds before it removes, so that consumers never see an empty service in between. */
+    private CompletableFuture<Void> write(
+        Presence.Bound presence, ServiceKey service, Map<InstanceKey, Instance> instances) {
+      Set<InstanceKey> keys =
+          registered.computeIfAbsent(service, absent -> ConcurrentHashMap.newKeySet());
+      List<InstanceKey> obsolete =
+          keys.stream().filter(key -> !instances.containsKey(key)).toList();
+      return forAll(
+              instances.entrySet(),
+              entry ->
+                  InstanceEdits.takeOver(ledger, entry.getKey(), presence.session(), owner)
+                      .thenCompose(
+                          moved ->
+                              discovery.register(
+                                  entry.getKey(), new Registration(entry.getValue(), presence)))
+                      .thenRun(() -> keys.add(entry.getKey())))
+          .thenCompose(
+              added ->
+                  forAll(
+                      obsolete,
+                      key ->
+                          removeIfOwned(key, presence.session()).thenRun(() -> keys.remove(key))))
+          .whenComplete((done, failure) -> registered.remove(service, Set.of()));
+    }
+  }
+
+  private CompletableFuture<Void> removeIfOwned(InstanceKey key, long session) {
+    Node node = ledger.local().tree().find(key.path());
+    if (node == null || !node.stat().life().equals(new Life.Ephemeral(session))) {
+      return CompletableFuture.completedFuture(null);
+    }
+    // If the guard fails, the instance has been removed or taken over, and nothing is left to do.
+    return ledger
+        .submit(
+            new Command.Transact(
+                List.of(new Guard.Created(key.path(), node.stat().createdRevision())),
+                List.of(new Change.Delete(key.path()))))
+        .thenAccept(reply -> {});
+  }
+
+  private static <T> CompletableFuture<Void> forAll(
+      Collection<T> items, Function<T, CompletableFuture<?>> action) {
+    return CompletableFuture.allOf(items.stream().map(action).toArray(CompletableFuture[]::new));
+  }
+}

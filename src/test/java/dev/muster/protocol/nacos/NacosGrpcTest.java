@@ -1,0 +1,248 @@
+package dev.muster.protocol.nacos;
+
+import static io.restassured.RestAssured.given;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.protocol.rest.Http;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.config.ContentHashService;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.path.json.JsonPath;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+@QuarkusTest
+class NacosGrpcTest {
+  private static final String ID = "127.0.0.1:80";
+
+  @Inject NacosServer server;
+
+  private String namespace;
+  private NacosTestClient client;
+
+  @BeforeEach
+  void connect() {
+    namespace = Http.namespace();
+    client = newClient();
+  }
+
+  @AfterEach
+  void disconnect() {
+    client.close();
+    Http.await("all connections are closed", () -> server.connections() == 0);
+  }
+
+  @Test
+  void anOldConnectionCannotRemoveANewRegistration() {
+    try (var old = newClient()) {
+      register(old, 80, 81, 82);
+      register(client, 80, 81);
+    }
+    Http.await("the old connection's own instance is gone", () -> !ids().contains("127.0.0.1:82"));
+    assertEquals(List.of(ID, "127.0.0.1:81"), ids());
+  }
+
+  @Test
+  void anOldConnectionCannotDeregisterANewRegistration() {
+    try (var old = newClient()) {
+      register(old, 80);
+      register(client, 80);
+      register(old);
+      assertEquals(List.of(ID), ids());
+    }
+  }
+
+  @Test
+  void aSilentClientLosesItsInstances() {
+    register(client, 80);
+    elapse(Connection.SILENCE_MILLIS_MAX, true);
+    assertEquals(Optional.empty(), client.nextPush());
+    Http.await("the instance is gone", () -> ids().isEmpty());
+  }
+
+  @Test
+  void anInstanceStaysRegisteredAndDrainedWhileItsClientLeavesAnUnreadyNode() {
+    register(client, 80);
+    given().urlEncodingEnabled(false).put(instance() + "/drain").then().statusCode(200);
+    elapse(Connection.UNREADY_MILLIS_MAX, false);
+    assertEquals(Optional.empty(), client.nextPush());
+    try (var moved = newClient()) {
+      register(moved, 80);
+      assertTrue(drain().getBoolean("draining"));
+    }
+    Http.await("the instance ends with the new connection", () -> ids().isEmpty());
+  }
+
+  @Test
+  void aClientWhoseInstanceWasRemovedMustReconnect() {
+    register(client, 80);
+    given().urlEncodingEnabled(false).delete(instance()).then().statusCode(200);
+    elapse(0, true);
+    assertEquals(Optional.empty(), client.nextPush());
+  }
+
+  @Test
+  void aDrainWaitsForTheAcknowledgementOfItsPush() {
+    register(client, 80);
+    assertEquals(
+        1,
+        client
+            .request("SubscribeService", Map.of("serviceName", "cart", "subscribe", true))
+            .at("/serviceInfo/hosts")
+            .size());
+    given().urlEncodingEnabled(false).put(instance() + "/drain").then().statusCode(200);
+    JsonNode push = client.nextPush().orElseThrow();
+    assertEquals("[]", push.at("/serviceInfo/hosts").toString());
+    assertFalse(drain().getBoolean("drained"));
+    client.acknowledge(push);
+    Http.await("the drain is confirmed", () -> drain().getBoolean("drained"));
+  }
+
+  @Test
+  void anHttpUpdateLeavesTheInstanceBoundToItsConnection() {
+    register(client, 80);
+    given()
+        .put(
+            "/nacos/v1/ns/instance?serviceName=cart&ip=127.0.0.1&port=80&weight=7&namespaceId="
+                + namespace)
+        .then()
+        .statusCode(200);
+    assertEquals(7, given().get(instances()).jsonPath().getInt("instances[0].weight"));
+    client.close();
+    Http.await("the instance is gone", () -> ids().isEmpty());
+  }
+
+  @Test
+  void pushesACanaryAndItsAbort() {
+    Http.put(namespace, "app.txt", "v1");
+    String rollout = Http.API + "/namespaces/" + namespace + "/rollouts/app.txt";
+    assertEquals(0, listen("v1").size());
+    given().body("v2").put(rollout + "?clients=test").then().statusCode(201);
+    client.acknowledge(client.nextPush().orElseThrow());
+    assertEquals(1, listen("v1").size());
+    assertEquals(0, listen("v2").size());
+    given().delete(rollout).then().statusCode(200);
+    assertEquals("app.txt", client.nextPush().orElseThrow().get("dataId").asText());
+    assertEquals(0, listen("v1").size());
+  }
+
+  @Test
+  void acceptsTheLargestItemAndRejectsLargerMessages() {
+    String content = "x".repeat(RequestLimits.BODY_BYTES_MAX);
+    assertEquals(
+        0, code(client.request("ConfigPublish", Map.of("dataId", "big", "content", content))));
+    assertEquals(
+        content, client.request("ConfigQuery", Map.of("dataId", "big")).get("content").asText());
+    var tooLarge = assertThrows(StatusRuntimeException.class, () -> client.send(new byte[3 << 20]));
+    assertEquals(Status.Code.RESOURCE_EXHAUSTED, tooLarge.getStatus().getCode());
+    Http.await("the memory is released", () -> server.reservedBytes() == 0);
+  }
+
+  @Test
+  void reportsBadRequestsAndKeepsTheConnection() {
+    assertEquals(400, code(client.send(new byte[] {18, 100, 1})));
+    assertEquals(501, code(client.request("LockOperation", Map.of())));
+    assertEquals(400, code(client.request("ConfigQuery", Map.of("dataId", List.of()))));
+    assertEquals(
+        400,
+        code(
+            client.request("Instance", Map.of("serviceName", "cart", "type", "registerInstance"))));
+    assertEquals(
+        400,
+        code(
+            client.request(
+                "ConfigPublish",
+                Map.of(
+                    "dataId",
+                    "a",
+                    "content",
+                    "b",
+                    "additionMap",
+                    Map.of("betaIps", "127.0.0.1")))));
+    assertEquals(300, code(client.request("ConfigQuery", Map.of("dataId", "a"))));
+  }
+
+  @Test
+  void pushStreamsDoNotCountAsSlowHttpRequests() {
+    client.request("HealthCheck", Map.of());
+    disconnect();
+    assertEquals(
+        List.of(),
+        given()
+            .get("/q/metrics")
+            .asString()
+            .lines()
+            .filter(line -> line.contains("requestBiStream"))
+            .toList());
+  }
+
+  /** Runs the timer ticks of slightly more than this time. */
+  private void elapse(long millis, boolean nodeReady) {
+    server.forEachConnection(
+        connection -> {
+          for (long elapsed = 0; elapsed <= millis; elapsed += Connection.TICK_MILLIS) {
+            connection.tick(nodeReady);
+          }
+        });
+  }
+
+  private JsonNode listen(String content) {
+    return client
+        .request(
+            "ConfigBatchListen",
+            Map.of(
+                "configListenContexts",
+                List.of(
+                    Map.of(
+                        "tenant",
+                        namespace,
+                        "dataId",
+                        "app.txt",
+                        "md5",
+                        ContentHashService.md5(content)))))
+        .get("changedConfigs");
+  }
+
+  private static void register(NacosTestClient client, Integer... ports) {
+    var instances = Stream.of(ports).map(port -> Map.of("ip", "127.0.0.1", "port", port)).toList();
+    JsonNode response =
+        client.request("BatchInstance", Map.of("serviceName", "cart", "instances", instances));
+    assertEquals(0, code(response), response::toString);
+  }
+
+  private static int code(JsonNode response) {
+    return response.get("errorCode").asInt();
+  }
+
+  private NacosTestClient newClient() {
+    return new NacosTestClient(namespace, "", "test");
+  }
+
+  private JsonPath drain() {
+    return given().urlEncodingEnabled(false).get(instance() + "/drain").jsonPath();
+  }
+
+  private List<String> ids() {
+    return given().get(instances()).jsonPath().getList("instances.id");
+  }
+
+  private String instance() {
+    return instances() + "/" + ID;
+  }
+
+  private String instances() {
+    return Http.API + "/namespaces/" + namespace + "/services/cart/instances";
+  }
+}
