@@ -15,6 +15,7 @@
 
   <properties>
     <spring-cloud-consul.version>4.3.0</spring-cloud-consul.version>
+    <stork.version>2.7.9</stork.version>
   </properties>
 
   <dependencyManagement>
@@ -75,6 +76,18 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-actuator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.smallrye.stork</groupId>
+      <artifactId>stork-core</artifactId>
+      <version>${stork.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.smallrye.stork</groupId>
+      <artifactId>stork-service-discovery-consul</artifactId>
+      <version>${stork.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -13,18 +13,18 @@ import java.util.regex.Matcher;
  * Regular expressions whose time grows with the text alone: RE2 has no backtracking. What its
  * counted repetitions write out is bounded before it is built.
  */
-final class Patterns {
+public final class Patterns {
   private static final java.util.regex.Pattern REPETITION =
       java.util.regex.Pattern.compile("\\{(\\d{1,9})(?:,(\\d{0,9}))?\\}");
 
   /** A pattern that is found anywhere in a text unless it has anchors. */
-  record Compiled(Pattern pattern) {
-    boolean matches(String text) {
+  public record Compiled(Pattern pattern) {
+    public boolean matches(String text) {
       return pattern.matcher(text).find();
     }
   }
 
-  static Compiled compile(String pattern) {
+  public static Compiled compile(String pattern) {
     if (pattern.length() > FormatLimits.PATTERN_CHARS_MAX
         || size(pattern) > FormatLimits.PATTERN_SIZE_MAX) {
       throw refused(pattern, "it is too large");

@@ -15,7 +15,6 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.WatchPoint;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -45,11 +44,8 @@ public class AgentService {
    * Searches the services that the caller may read or register in, to find the target of a write.
    * Like the heartbeats that need it, this is not rate-limited.
    */
-  public <T> Uni<Versioned<Optional<T>>> locate(
-      Call call,
-      String namespace,
-      ReadOptions options,
-      Function<NamespaceView, Optional<T>> search) {
+  public <T> Uni<Versioned<T>> locate(
+      Call call, String namespace, ReadOptions options, Function<NamespaceView, T> search) {
     return call.perform(Action.INSTANCE_PUT)
         .requiring(null, Addresses.services(namespace))
         .run(

@@ -9,6 +9,7 @@ enum Protocol {
   APOLLO,
   REST,
   TREE,
+  CONSUL_CATALOG,
   EUREKA,
   NACOS,
   ZOOKEEPER,
@@ -33,6 +34,7 @@ enum Protocol {
                   Capability.CONFIG, Capability.REVEAL, Capability.ROLLOUTS, Capability.RATE_LIMIT)
               .contains(capability);
       case REST, NACOS -> true;
+      case CONSUL_CATALOG -> capability == Capability.ROUTING;
       case TREE -> capability == Capability.CONFIG || capability == Capability.RATE_LIMIT;
       case ZOOKEEPER -> capability == Capability.CONFIG || capability == Capability.ROUTING;
       case DNS, EUREKA -> capability == Capability.ROUTING;
@@ -45,6 +47,7 @@ enum Protocol {
       case APOLLO -> new ApolloClient(login);
       case REST -> new RestClient(login);
       case NACOS -> new NacosClient(login);
+      case CONSUL_CATALOG -> new ConsulCatalogClient(login);
       case TREE -> new TreeClient(login);
       case EUREKA -> new EurekaClient(login);
       case ZOOKEEPER -> new ZooKeeperClient(login);

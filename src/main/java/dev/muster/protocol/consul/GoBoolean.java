@@ -1,0 +1,17 @@
+package dev.muster.protocol.consul;
+
+import dev.muster.service.ServiceException;
+import java.util.Locale;
+
+/** Parses boolean parameters in the spellings that Go accepts. */
+public final class GoBoolean {
+  private GoBoolean() {}
+
+  public static boolean parse(String parameter, String text) {
+    return switch (text.toLowerCase(Locale.ROOT)) {
+      case "1", "t", "true" -> true;
+      case "0", "f", "false" -> false;
+      default -> throw ServiceException.invalidParameter(parameter, "must be true or false");
+    };
+  }
+}

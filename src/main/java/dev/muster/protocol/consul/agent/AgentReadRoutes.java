@@ -1,0 +1,212 @@
+package dev.muster.protocol.consul.agent;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.discovery.Health;
+import dev.muster.protocol.consul.ConsulAdapter;
+import dev.muster.protocol.consul.ConsulJson;
+import dev.muster.protocol.consul.ConsulQuery;
+import dev.muster.protocol.consul.ConsulRoutes;
+import dev.muster.protocol.consul.catalog.Documents;
+import dev.muster.protocol.consul.catalog.HealthCheck;
+import dev.muster.protocol.consul.catalog.InstanceIds;
+import dev.muster.protocol.consul.catalog.ServiceEntry;
+import dev.muster.protocol.consul.filter.FilterParser;
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.protocol.http.adapter.Routes;
+import dev.muster.service.Action;
+import dev.muster.service.Versioned;
+import dev.muster.service.discovery.AgentService;
+import dev.muster.service.discovery.NamespaceView;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The reading endpoints under {@code /v1/agent}. Each client sees the registrations from its own
+ * address.
+ */
+@Singleton
+class AgentReadRoutes implements ConsulRoutes {
+  /** The Consul release whose API is implemented. Clients select features by it. */
+  private static final String API_VERSION = "1.7.3";
+
+  private static final int MEMBER_ALIVE = 1;
+
+  private final AgentService agents;
+  private final Documents documents;
+
+  AgentReadRoutes(AgentService agents, Documents documents) {
+    this.agents = agents;
+    this.documents = documents;
+  }
+
+  @Override
+  public void addTo(Routes routes) {
+    routes
+        .get("agent/self", Action.BROWSE, this::self)
+        .get("agent/services", Action.BROWSE, reading(this::services))
+        .get("agent/checks", Action.BROWSE, reading(this::checks))
+        .get("agent/service/{*id}", Action.BROWSE, this::service)
+        .get("agent/health/service/id/{*id}", Action.BROWSE, reading(this::healthById))
+        .get("agent/health/service/name/{name}", Action.BROWSE, reading(this::healthByName));
+  }
+
+  private Uni<HttpResult> self(Exchange exchange) {
+    String node = NodeAgent.nodeOf(exchange);
+    ObjectNode json = Documents.object();
+    ObjectNode config =
+        json.putObject("Config")
+            .put("Datacenter", documents.datacenter())
+            .put("NodeName", node)
+            .put("NodeID", InstanceIds.uuid(node).toString())
+            .put("Revision", "muster")
+            .put("Server", false)
+            .put("Version", API_VERSION);
+    json.set("DebugConfig", config);
+    json.putObject("Member")
+        .put("Name", node)
+        .put("Addr", node)
+        .put("Port", 0)
+        .put("Status", MEMBER_ALIVE)
+        .putObject("Tags")
+        .put("dc", documents.datacenter())
+        .put("role", "node");
+    json.putObject("Stats");
+    json.putObject("Meta");
+    return exchange.constant(ConsulJson.ok(json));
+  }
+
+  private HttpResult services(Exchange exchange, NamespaceView view) {
+    return filtered(exchange, "ID", local(exchange, view, null).map(documents::agentService));
+  }
+
+  private HttpResult checks(Exchange exchange, NamespaceView view) {
+    Stream<ObjectNode> maintenance =
+        Stream.ofNullable(view.callerMaintenance())
+            .map(
+                reason ->
+                    documents.nodeCheck(
+                        NodeAgent.nodeOf(exchange), HealthCheck.nodeMaintenance(reason)));
+    return filtered(
+        exchange,
+        "CheckID",
+        Stream.concat(maintenance, local(exchange, view, null).flatMap(documents::serviceChecks)));
+  }
+
+  /** Blocks on a hash of the definition instead of an index. */
+  private Uni<HttpResult> service(Exchange exchange) {
+    Duration timeout = ConsulQuery.of(exchange).timeout();
+    Function<NamespaceView, Observation<ObjectNode>> observe =
+        view ->
+            Observation.of(view.version(), () -> hashedService(exchange, view))
+                .withFingerprint(() -> ConsulJson.encode(hashedService(exchange, view)))
+                .slowIf(view.isLarge());
+    return agents
+        .browse(exchange.call(), exchange.namespace(), NodeAgent.LINEARIZABLE, observe)
+        .flatMap(
+            first -> {
+              if (!hashOf(first.get()).equals(exchange.parameter("hash", ""))) {
+                return Uni.createFrom().item(first.get());
+              }
+              ReadOptions wait = ReadOptions.LOCAL.waitingFor(List.of(first.version()), timeout);
+              return agents
+                  .browse(exchange.call(), exchange.namespace(), wait, observe)
+                  .map(next -> next.isUnchanged() ? first.get() : next.get());
+            })
+        .map(json -> ConsulJson.ok(json).withHeader("X-Consul-ContentHash", hashOf(json)));
+  }
+
+  private ObjectNode hashedService(Exchange exchange, NamespaceView view) {
+    ObjectNode json = documents.agentService(byId(exchange, view));
+    return json.put("ContentHash", InstanceIds.hash(json.toString()));
+  }
+
+  private static String hashOf(ObjectNode service) {
+    return service.path("ContentHash").asText();
+  }
+
+  private HttpResult healthById(Exchange exchange, NamespaceView view) {
+    ServiceEntry entry = byId(exchange, view);
+    return health(exchange, List.of(entry), summary(entry));
+  }
+
+  private HttpResult healthByName(Exchange exchange, NamespaceView view) {
+    String name = exchange.path("name");
+    var entries = local(exchange, view, null).filter(entry -> entry.name().equals(name)).toList();
+    return entries.isEmpty()
+        ? ConsulJson.respond(404, List.of())
+        : health(exchange, entries, entries.stream().map(this::summary).toList());
+  }
+
+  /** Reports the worst health in the status code, for load balancers. */
+  private static HttpResult health(Exchange exchange, List<ServiceEntry> entries, Object json) {
+    int status =
+        switch (worst(entries)) {
+          case PASSING -> 200;
+          case WARNING -> 429;
+          case CRITICAL -> 503;
+        };
+    boolean text =
+        exchange.parameter("format", "").equals("text")
+            || exchange.header("Accept").startsWith("text/plain");
+    return text ? ConsulAdapter.text(status, aggregate(entries)) : ConsulJson.respond(status, json);
+  }
+
+  private ObjectNode summary(ServiceEntry entry) {
+    ObjectNode json = Documents.object().put("AggregatedStatus", aggregate(List.of(entry)));
+    json.set("Service", documents.agentService(entry));
+    documents.serviceChecks(entry).forEach(json.putArray("Checks")::add);
+    return json;
+  }
+
+  private static String aggregate(List<ServiceEntry> entries) {
+    return entries.stream().anyMatch(ServiceEntry::isInMaintenance)
+        ? HealthCheck.MAINTENANCE_TYPE
+        : worst(entries).text();
+  }
+
+  private static Health worst(List<ServiceEntry> entries) {
+    return entries.stream().map(ServiceEntry::health).reduce(Health.PASSING, Health::or);
+  }
+
+  /** Reads linearizably, because a real agent always shows the client's own writes. */
+  private Routes.Handler reading(BiFunction<Exchange, NamespaceView, HttpResult> render) {
+    return exchange ->
+        agents
+            .browse(
+                exchange.call(),
+                exchange.namespace(),
+                NodeAgent.LINEARIZABLE,
+                view ->
+                    Observation.of(view.version(), () -> render.apply(exchange, view))
+                        .slowIf(view.isLarge() || exchange.has("filter")))
+            .map(Versioned::get);
+  }
+
+  private static ServiceEntry byId(Exchange exchange, NamespaceView view) {
+    String id = exchange.path("id");
+    return local(exchange, view, id)
+        .findFirst()
+        .orElseThrow(() -> NodeAgent.unknown("service", id, NodeAgent.nodeOf(exchange)));
+  }
+
+  private static Stream<ServiceEntry> local(
+      Exchange exchange, NamespaceView view, @Nullable String id) {
+    return ServiceEntry.registeredOn(view, NodeAgent.nodeOf(exchange), id);
+  }
+
+  private static HttpResult filtered(
+      Exchange exchange, String idField, Stream<ObjectNode> objects) {
+    return ConsulJson.ok(
+        Documents.keyedBy(
+            idField, objects.filter(FilterParser.parse(exchange.parameter("filter", "")))));
+  }
+}

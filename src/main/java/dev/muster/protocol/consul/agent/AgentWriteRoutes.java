@@ -1,0 +1,211 @@
+package dev.muster.protocol.consul.agent;
+
+import static dev.muster.protocol.consul.agent.Fields.or;
+
+import dev.muster.core.Limits;
+import dev.muster.discovery.Health;
+import dev.muster.discovery.LeaseReports;
+import dev.muster.discovery.check.CheckLimits;
+import dev.muster.protocol.consul.ConsulJson;
+import dev.muster.protocol.consul.ConsulRoutes;
+import dev.muster.protocol.consul.GoBoolean;
+import dev.muster.protocol.consul.catalog.CheckLabel;
+import dev.muster.protocol.consul.catalog.Extras;
+import dev.muster.protocol.consul.catalog.HealthCheck;
+import dev.muster.protocol.consul.catalog.ServiceEntry;
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.protocol.http.adapter.Routes;
+import dev.muster.service.Action;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.Errors;
+import dev.muster.service.ServiceException;
+import dev.muster.service.discovery.DrainService;
+import dev.muster.service.discovery.HostService;
+import dev.muster.service.discovery.RegistrationService;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Registration, heartbeats and maintenance under {@code /v1/agent}, for the client's own node. */
+@Singleton
+class AgentWriteRoutes implements ConsulRoutes {
+  private static final String NO_REASON = "No reason was given.";
+  private static final String REPLACE_CHECKS = "replace-existing-checks";
+
+  private final NodeAgent.Factory agents;
+  private final RegistrationService registrations;
+  private final DrainService drains;
+  private final HostService hosts;
+
+  record CheckUpdate(@Nullable String status, @Nullable String output) {}
+
+  AgentWriteRoutes(
+      NodeAgent.Factory agents,
+      RegistrationService registrations,
+      DrainService drains,
+      HostService hosts) {
+    this.agents = agents;
+    this.registrations = registrations;
+    this.drains = drains;
+    this.hosts = hosts;
+  }
+
+  @Override
+  public void addTo(Routes routes) {
+    put(
+        routes,
+        "service/register",
+        Action.INSTANCE_PUT,
+        exchange ->
+            ConsulJson.read(exchange, ServiceDefinition.class)
+                .call(service -> register(exchange, service)));
+    put(routes, "service/deregister/{*id}", Action.INSTANCE_DELETE, this::deregister);
+    put(routes, "service/maintenance/{*id}", Action.DRAIN_PUT, this::serviceMaintenance);
+    put(routes, "maintenance", Action.MAINTENANCE_PUT, this::nodeMaintenance);
+    put(
+        routes,
+        "check/register",
+        Action.INSTANCE_PUT,
+        exchange ->
+            ConsulJson.read(exchange, CheckDefinition.class)
+                .call(check -> registerCheck(exchange, check)));
+    put(routes, "check/deregister/{*id}", Action.INSTANCE_PUT, this::deregisterCheck);
+    put(routes, "check/update/{*id}", Action.INSTANCE_PUT, this::updateCheck);
+    for (String status : List.of("pass", "warn", "fail")) {
+      put(
+          routes,
+          "check/" + status + "/{*id}",
+          Action.INSTANCE_PUT,
+          exchange ->
+              heartbeat(exchange, LeaseReports.Told.of(status, exchange.parameter("note", ""))));
+    }
+  }
+
+  private static void put(
+      Routes routes, String path, Action action, Function<Exchange, Uni<?>> write) {
+    routes.put(
+        "agent/" + path, action, exchange -> write.apply(exchange).replaceWith(HttpResult.of(200)));
+  }
+
+  private Uni<?> register(Exchange exchange, ServiceDefinition service) {
+    boolean replace =
+        exchange.has(REPLACE_CHECKS)
+            && GoBoolean.parse(REPLACE_CHECKS, exchange.parameter(REPLACE_CHECKS, "true"));
+    var checks =
+        CheckDefinition.all(service.check(), service.checks()).stream()
+            .filter(check -> !check.isBlank())
+            .toList();
+    Limits.atMost("instance.checks", checks.size(), CheckLimits.CHECKS_MAX, "checks");
+    boolean hasTtl = checks.stream().anyMatch(check -> check.ttlMillis() > 0);
+    return agents
+        .local(exchange)
+        .register(
+            service,
+            NodeAgent.nodeOf(exchange),
+            editor -> {
+              editor.removeChecks(label -> replace || (hasTtl && label.hasTtl()));
+              for (int i = 0; i < checks.size(); i++) {
+                CheckDefinition check = checks.get(i);
+                editor.putCheck(
+                    or(
+                        check.checkId(),
+                        CheckLabel.defaultId(service.serviceId(), i, checks.size())),
+                    check);
+              }
+            });
+  }
+
+  private Uni<?> deregister(Exchange exchange) {
+    NodeAgent agent = agents.local(exchange);
+    return agent.service(exchange.path("id")).call(agent::deregister);
+  }
+
+  private Uni<?> registerCheck(Exchange exchange, CheckDefinition check) {
+    String id = check.idOr(Fields.required("Name", check.name()));
+    NodeAgent agent = agents.local(exchange);
+    return agent
+        .service(check.requireServiceId(""))
+        .call(entry -> agent.update(entry, editor -> editor.putCheck(id, check)));
+  }
+
+  private Uni<?> deregisterCheck(Exchange exchange) {
+    String id = exchange.path("id");
+    NodeAgent agent = agents.local(exchange);
+    return agent
+        .ownerOf(id)
+        .call(
+            entry ->
+                id.equals(HealthCheck.SERVICE_MAINTENANCE + entry.id())
+                    ? setMaintenance(exchange, entry, "")
+                    : agent.update(entry, editor -> editor.removeCheck(id)));
+  }
+
+  private Uni<?> updateCheck(Exchange exchange) {
+    return ConsulJson.read(exchange, CheckUpdate.class)
+        .map(
+            update ->
+                new LeaseReports.Told(Fields.status(or(update.status, "")), or(update.output, "")))
+        .call(report -> heartbeat(exchange, report));
+  }
+
+  private Uni<?> heartbeat(Exchange exchange, LeaseReports.Told report) {
+    String id = exchange.path("id");
+    return agents
+        .local(exchange)
+        .ownerOf(id)
+        .call(
+            entry -> {
+              HealthCheck check = entry.check(id).orElseThrow();
+              if (!check.type().equals("ttl")) {
+                throw new ServiceException(
+                    ErrorCode.BAD_REQUEST, "Check \"" + id + "\" is not a TTL check.");
+              }
+              // A report costs a linearizable read, so a routine heartbeat only renews the lease.
+              // If this node lags behind a failure, the next heartbeat corrects it.
+              boolean routine =
+                  report.health() == Health.PASSING && check.status() == Health.PASSING;
+              return registrations.renew(exchange.call(), entry.key(), routine ? null : report);
+            });
+  }
+
+  private Uni<?> serviceMaintenance(Exchange exchange) {
+    String reason = maintenanceReason(exchange);
+    return agents
+        .local(exchange)
+        .service(exchange.path("id"))
+        .call(entry -> setMaintenance(exchange, entry, reason));
+  }
+
+  private Uni<?> setMaintenance(Exchange exchange, ServiceEntry entry, String reason) {
+    return agents
+        .local(exchange)
+        .update(entry, editor -> editor.extras().put(Extras.Key.MAINTENANCE, reason))
+        .call(
+            () ->
+                reason.isEmpty()
+                    ? drains.cancel(exchange.call(), entry.key())
+                    : drains.drain(exchange.call(), entry.key(), Duration.ZERO));
+  }
+
+  private Uni<?> nodeMaintenance(Exchange exchange) {
+    String reason = maintenanceReason(exchange);
+    String node = NodeAgent.nodeOf(exchange);
+    return reason.isEmpty()
+        ? hosts
+            .endMaintenance(exchange.call(), node)
+            .onFailure(failure -> Errors.of(failure).code() == ErrorCode.UNKNOWN_HOST)
+            .recoverWithNull()
+        : hosts.beginMaintenance(exchange.call(), node, reason);
+  }
+
+  /** Returns the reason for enabling maintenance, or an empty string to disable it. */
+  private static String maintenanceReason(Exchange exchange) {
+    return GoBoolean.parse("enable", exchange.required("enable"))
+        ? exchange.parameter("reason", NO_REASON)
+        : "";
+  }
+}

@@ -1,0 +1,204 @@
+package dev.muster.protocol.consul.agent;
+
+import static dev.muster.protocol.consul.agent.Fields.or;
+
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.discovery.Health;
+import dev.muster.discovery.check.CheckLimits;
+import dev.muster.discovery.check.CheckSpec;
+import dev.muster.discovery.check.CheckTerms;
+import dev.muster.discovery.check.StatusRanges;
+import dev.muster.discovery.check.TargetPort;
+import dev.muster.discovery.check.TlsTerms;
+import dev.muster.protocol.http.Query;
+import dev.muster.service.ServiceException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A check in a request body. */
+record CheckDefinition(
+    @Nullable String id,
+    @JsonAlias("check_id") @Nullable String checkId,
+    @Nullable String name,
+    @Nullable String notes,
+    @JsonAlias("service_id") @Nullable String serviceId,
+    @Nullable String status,
+    @Nullable String output,
+    @Nullable JsonNode ttl,
+    @Nullable JsonNode interval,
+    @Nullable JsonNode timeout,
+    @JsonAlias("deregister_critical_service_after")
+        @Nullable JsonNode deregisterCriticalServiceAfter,
+    @Nullable String http,
+    @Nullable String method,
+    @Nullable Map<String, List<String>> header,
+    @Nullable String body,
+    @Nullable String tcp,
+    @Nullable String grpc,
+    @JsonAlias("grpc_use_tls") boolean grpcUseTls,
+    @JsonAlias("tls_skip_verify") boolean tlsSkipVerify,
+    @JsonAlias("tls_server_name") @Nullable String tlsServerName,
+    @JsonAlias("success_before_passing") int successBeforePassing,
+    @JsonAlias("failures_before_critical") int failuresBeforeCritical,
+    @JsonAlias("ScriptArgs") @Nullable List<String> args,
+    @JsonAlias("alias_service") @Nullable String aliasService,
+    @JsonAlias("alias_node") @Nullable String aliasNode) {
+  private static final long TIMEOUT_MILLIS_DEFAULT = 10_000;
+
+  /** As in Consul. A shorter delay could remove an instance before its first probe. */
+  private static final long DEREGISTER_MILLIS_MIN = 60_000;
+
+  /** Unlike {@code java.net.URI}, this accepts the underscores in container names. */
+  private static final Pattern TARGET =
+      Pattern.compile(
+          "(?:(?<scheme>https?)://)?(?:(?<user>[^/@]*)@)?(?:\\[(?<ipv6>[^]]+)]|(?<host>[^:/?#]*))(?::(?<port>\\d{1,5}))?(?<path>[/?][^#]*)?(?:#.*)?",
+          Pattern.CASE_INSENSITIVE);
+
+  /** Hosts by which a check means the machine of its agent, not that of the server. */
+  private static final Set<String> AGENT_HOSTS =
+      Set.of("", "localhost", "127.0.0.1", "::1", "0.0.0.0", "::");
+
+  /** Joins the fields {@code Check} and {@code Checks}. */
+  static List<CheckDefinition> all(
+      @Nullable CheckDefinition one, @Nullable List<CheckDefinition> more) {
+    return Stream.concat(Stream.ofNullable(one), Fields.list(more).stream()).toList();
+  }
+
+  /** Returns whether this is the empty object that some clients send for no check. */
+  boolean isBlank() {
+    return ttlMillis() == 0
+        && Fields.millis("Interval", interval) == 0
+        && Fields.list(args).isEmpty()
+        && Stream.of(http, tcp, grpc, aliasService, aliasNode).noneMatch(Fields::isSet);
+  }
+
+  String idOr(String otherwise) {
+    return or(checkId, or(id, otherwise));
+  }
+
+  String requireServiceId(String otherwise) {
+    String owner = or(serviceId, otherwise);
+    if (owner.isEmpty()) {
+      throw ServiceException.invalidField(
+          "ServiceID", "is required, because node checks are not supported");
+    }
+    return owner;
+  }
+
+  Health initialStatus() {
+    return Fields.status(or(status, Health.CRITICAL.text()));
+  }
+
+  long ttlMillis() {
+    return Fields.millis("TTL", ttl);
+  }
+
+  /** Returns how long the check may stay critical, or 0 for no limit. */
+  long deregisterMillis() {
+    long millis = Fields.millis("DeregisterCriticalServiceAfter", deregisterCriticalServiceAfter);
+    return millis == 0 ? 0 : Math.max(millis, DEREGISTER_MILLIS_MIN);
+  }
+
+  void requireSupported() {
+    if (Stream.of(http, tcp, grpc).filter(Fields::isSet).count() != (ttlMillis() == 0 ? 1 : 0)) {
+      throw ServiceException.invalidField(
+          "Check",
+          "must have exactly one of TTL, HTTP, TCP and GRPC. Other types are not supported");
+    }
+    if (Fields.isSet(body)) {
+      throw ServiceException.invalidField("Body", "is not supported in HTTP checks");
+    }
+  }
+
+  /** Converts an HTTP, TCP or gRPC check of the instance at an address. */
+  CheckSpec toSpec(String specId, String address) {
+    Matcher target = TARGET.matcher(or(http, or(tcp, or(grpc, ""))));
+    if (!target.matches()) {
+      throw ServiceException.invalidField(
+          "Check", "must target an http or https URL, a path, or host:port");
+    }
+    CheckTerms terms = terms(specId, port(target, address));
+    String path = or(target.group("path"), "/");
+    if (Fields.isSet(tcp)) {
+      return new CheckSpec.Tcp(terms);
+    }
+    if (Fields.isSet(grpc)) {
+      return new CheckSpec.Grpc(terms, path.substring(1), grpcUseTls ? tls() : null);
+    }
+    return new CheckSpec.Http(
+        terms,
+        path.startsWith("/") ? path : "/" + path,
+        or(method, "GET").toUpperCase(Locale.ROOT),
+        headers(target.group("user")),
+        StatusRanges.SUCCESS,
+        null,
+        isHttps(target) ? tls() : null);
+  }
+
+  private static boolean isHttps(Matcher target) {
+    return "https".equalsIgnoreCase(target.group("scheme"));
+  }
+
+  private static TargetPort port(Matcher target, String address) {
+    String host = or(target.group("ipv6"), or(target.group("host"), "")).toLowerCase(Locale.ROOT);
+    if (target.group("port") == null && target.group("scheme") == null) {
+      if (!host.isEmpty()) {
+        throw ServiceException.invalidField("Check", "needs a port after '" + host + "'");
+      }
+      return new TargetPort.First();
+    }
+    int port = Integer.parseInt(or(target.group("port"), isHttps(target) ? "443" : "80"));
+    return AGENT_HOSTS.contains(host) || host.equalsIgnoreCase(address)
+        ? new TargetPort.Numbered(port)
+        : new TargetPort.Remote(host, port);
+  }
+
+  private CheckTerms terms(String specId, TargetPort port) {
+    long intervalMillis = (Fields.millis("Interval", interval) + 999) / 1_000 * 1_000;
+    if (intervalMillis == 0) {
+      throw ServiceException.invalidField("Interval", "is required in HTTP, TCP and GRPC checks");
+    }
+    long requested = Fields.millis("Timeout", timeout);
+    long timeoutMillis =
+        requested == 0
+            ? TIMEOUT_MILLIS_DEFAULT
+            : Math.max(requested, CheckLimits.TIMEOUT_MILLIS_MIN);
+    return new CheckTerms(
+        specId,
+        port,
+        intervalMillis,
+        Math.min(timeoutMillis, Math.min(intervalMillis, CheckLimits.TIMEOUT_MILLIS_MAX)),
+        Math.max(1, successBeforePassing),
+        Math.max(1, failuresBeforeCritical),
+        initialStatus(),
+        false);
+  }
+
+  private SortedMap<String, String> headers(@Nullable String userInfo) {
+    SortedMap<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    if (userInfo != null) {
+      byte[] credentials =
+          Query.decode(userInfo.replace("+", "%2B"), "HTTP check").getBytes(StandardCharsets.UTF_8);
+      headers.put("Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials));
+    }
+    if (header != null) {
+      header.forEach((field, values) -> headers.put(field, String.join(", ", Fields.list(values))));
+    }
+    return headers;
+  }
+
+  private TlsTerms tls() {
+    return new TlsTerms(!tlsSkipVerify, Fields.isSet(tlsServerName) ? tlsServerName : null, null);
+  }
+}

@@ -1,0 +1,108 @@
+package dev.muster.protocol.consul.agent;
+
+import static dev.muster.protocol.consul.agent.Fields.or;
+
+import com.fasterxml.jackson.annotation.JsonAlias;
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.Instance;
+import dev.muster.protocol.consul.catalog.Extras;
+import dev.muster.protocol.consul.catalog.InstanceIds;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A service in a request body. The agent endpoints name it with {@code Name}, the catalog with
+ * {@code Service}.
+ */
+record ServiceDefinition(
+    @Nullable String id,
+    @Nullable String name,
+    @Nullable String service,
+    @Nullable String kind,
+    @Nullable String address,
+    int port,
+    @Nullable List<String> tags,
+    @Nullable Map<String, String> meta,
+    @Nullable Weights weights,
+    @JsonAlias("tagged_addresses") @Nullable Map<String, TaggedAddress> taggedAddresses,
+    @JsonAlias("enable_tag_override") boolean enableTagOverride,
+    @Nullable Connect connect,
+    @Nullable CheckDefinition check,
+    @Nullable List<CheckDefinition> checks) {
+  record Weights(int passing, int warning) {}
+
+  record TaggedAddress(@Nullable String address, int port) {}
+
+  record Connect(@JsonAlias("sidecar_service") @Nullable Map<String, Object> sidecarService) {}
+
+  String serviceName() {
+    return Fields.required("Name", or(name, or(service, "")));
+  }
+
+  String serviceId() {
+    return or(id, serviceName());
+  }
+
+  Instance toInstance(String node, String nodeAddress) {
+    if (!or(kind, "typical").equals("typical")
+        || (connect != null && connect.sidecarService != null)) {
+      throw new ServiceException(
+          ErrorCode.BAD_REQUEST, "Service mesh proxies and gateways are not supported.");
+    }
+    SortedMap<String, String> userMeta = Fields.map(meta);
+    if (userMeta.keySet().stream().anyMatch(key -> key.startsWith(Extras.PREFIX))) {
+      throw ServiceException.invalidField(
+          "Meta", "must not have keys that start with '" + Extras.PREFIX + "'");
+    }
+    // The Go client sends zero weights to the catalog when none are set.
+    Weights effective =
+        weights == null || weights.equals(new Weights(0, 0)) ? new Weights(1, 1) : weights;
+    if (effective.passing < 1 || effective.warning < 0) {
+      throw ServiceException.invalidField(
+          "Weights", "needs Passing of at least 1 and Warning of at least 0");
+    }
+    SortedSet<String> plainTags =
+        Fields.list(tags).stream()
+            .filter(tag -> fits(tag, DiscoveryLimits.TAG_BYTES_MAX) && !tag.contains(","))
+            .limit(DiscoveryLimits.TAGS_MAX)
+            .collect(Collectors.toCollection(TreeSet::new));
+
+    Extras extras = new Extras(userMeta);
+    extras.put(Extras.Key.NODE, node);
+    extras.put(
+        Extras.Key.ID, InstanceIds.escape(serviceId()).equals(serviceId()) ? "" : serviceId());
+    extras.putJson(Extras.Key.NO_ADDRESS, !Fields.isSet(address), false);
+    extras.putJson(Extras.Key.NO_PORT, port == 0, false);
+    extras.putJson(Extras.Key.TAGS, Fields.list(tags), List.copyOf(plainTags));
+    extras.putJson(Extras.Key.TAG_OVERRIDE, enableTagOverride, false);
+    extras.putJson(Extras.Key.TAGGED_ADDRESSES, taggedAddresses, Map.of());
+    extras.putJson(Extras.Key.WARNING_WEIGHT, effective.warning, 1);
+    String version = userMeta.getOrDefault("version", "");
+    return new Instance(
+        or(address, nodeAddress),
+        port == 0 ? DiscoveryLimits.PORT_MIN : port,
+        List.of(),
+        effective.passing,
+        place(userMeta.get("zone")),
+        place(userMeta.get("region")),
+        fits(version, DiscoveryLimits.VERSION_BYTES_MAX) ? version : null,
+        plainTags,
+        extras.metadata());
+  }
+
+  private static boolean fits(String text, int bytesMax) {
+    return !text.isEmpty() && text.getBytes(StandardCharsets.UTF_8).length <= bytesMax;
+  }
+
+  private static @Nullable String place(@Nullable String name) {
+    return name != null && Instance.isPlace(name) ? name : null;
+  }
+}

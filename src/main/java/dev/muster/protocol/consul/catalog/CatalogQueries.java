@@ -1,0 +1,122 @@
+package dev.muster.protocol.consul.catalog;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.protocol.consul.ConsulJson;
+import dev.muster.protocol.consul.ConsulQuery;
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.ResponseCache;
+import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.service.Versioned;
+import dev.muster.service.discovery.AgentService;
+import dev.muster.service.discovery.CatalogService;
+import dev.muster.service.discovery.CatalogView;
+import dev.muster.service.discovery.NamespaceView;
+import dev.muster.service.discovery.ServiceKey;
+import dev.muster.service.discovery.ServiceView;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs blocking queries on the catalog. Identical queries share one encoding, and a query keeps
+ * waiting through changes that do not affect its response.
+ */
+@Singleton
+class CatalogQueries {
+  private final CatalogService catalog;
+  private final AgentService agents;
+  private final ResponseCache cache;
+
+  CatalogQueries(CatalogService catalog, AgentService agents, ResponseCache cache) {
+    this.catalog = catalog;
+    this.agents = agents;
+    this.cache = cache;
+  }
+
+  /**
+   * Lists objects for the instances of the service in the path. The index is that service's.
+   *
+   * @param tracked whether a blocking client counts as a subscriber that drains wait for
+   */
+  Uni<HttpResult> service(
+      Exchange exchange,
+      boolean tracked,
+      BiFunction<Stream<ServiceEntry>, Criteria, Stream<ObjectNode>> render) {
+    String name = exchange.path("service");
+    if (!DiscoveryLimits.isName(name)) {
+      return namespace(exchange, (view, criteria) -> List.of());
+    }
+    var service = new ServiceKey(exchange.namespace(), name);
+    Criteria criteria = Criteria.of(exchange);
+    String key = cacheKey(exchange, criteria);
+    Function<ServiceView, Observation<byte[]>> observe =
+        view ->
+            observe(
+                view,
+                view.monotonicVersion(),
+                key,
+                criteria,
+                () -> criteria.filter(render.apply(criteria.select(view), criteria)));
+    return run(
+        exchange,
+        options ->
+            catalog.instances(
+                exchange.call(),
+                service,
+                options,
+                tracked && !options.known().isEmpty() ? key : null,
+                observe));
+  }
+
+  /** Queries all readable services. The index is the latest change to any service. */
+  Uni<HttpResult> namespace(Exchange exchange, BiFunction<NamespaceView, Criteria, Object> render) {
+    Criteria criteria = Criteria.of(exchange);
+    String key = cacheKey(exchange, criteria);
+    Function<NamespaceView, Observation<byte[]>> observe =
+        view ->
+            observe(
+                view,
+                view.version(),
+                view.isComplete() ? key : null,
+                criteria,
+                () -> render.apply(view, criteria));
+    return run(
+        exchange,
+        options -> agents.browse(exchange.call(), exchange.namespace(), options, observe));
+  }
+
+  private Observation<byte[]> observe(
+      CatalogView view,
+      long index,
+      @Nullable String key,
+      Criteria criteria,
+      Supplier<Object> response) {
+    Supplier<byte[]> encode = () -> ConsulJson.encode(response.get());
+    Supplier<byte[]> json = key == null ? encode : () -> cache.bytes(key, view.identity(), encode);
+    boolean cached = key != null && cache.knows(key, view.identity());
+    return Observation.of(index, json)
+        .withFingerprint(json)
+        .slowIf(!cached && (view.isLarge() || !criteria.expression().isEmpty()));
+  }
+
+  private static Uni<HttpResult> run(
+      Exchange exchange, Function<ReadOptions, Uni<Versioned<byte[]>>> read) {
+    return ConsulQuery.of(exchange).run(read, json -> HttpResult.of(200).withJson(json));
+  }
+
+  private static String cacheKey(Exchange exchange, Criteria criteria) {
+    return new String(
+        ConsulJson.encode(
+            List.of(exchange.namespace(), exchange.context().request().path(), criteria)),
+        StandardCharsets.UTF_8);
+  }
+}

@@ -1,0 +1,131 @@
+package dev.muster.protocol.consul.catalog;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.muster.protocol.consul.ConsulJson;
+import dev.muster.protocol.consul.ConsulQuery;
+import dev.muster.protocol.consul.ConsulRoutes;
+import dev.muster.protocol.consul.filter.FilterParser;
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.protocol.http.adapter.Routes;
+import dev.muster.service.Action;
+import dev.muster.service.Versioned;
+import dev.muster.service.discovery.NamespaceView;
+import dev.muster.service.discovery.ServiceView;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The reading endpoints under {@code /v1/catalog}. A node exists while it has instances. */
+@Singleton
+class CatalogRoutes implements ConsulRoutes {
+  private static final int TAG_CACHE_BYTES_MAX = 4 << 20;
+  private static final int OBJECT_OVERHEAD_BYTES = 64;
+
+  private final CatalogQueries queries;
+  private final Documents documents;
+
+  /** Most clients watch the list of services, so a change must not decode the unchanged ones. */
+  private final Cache<Object, List<String>> tagCache =
+      Caffeine.newBuilder()
+          .executor(Runnable::run)
+          .weakKeys()
+          .maximumWeight(TAG_CACHE_BYTES_MAX)
+          .weigher(
+              (Object service, List<String> tags) ->
+                  OBJECT_OVERHEAD_BYTES * (1 + tags.size())
+                      + tags.stream().mapToInt(String::length).sum())
+          .build();
+
+  CatalogRoutes(CatalogQueries queries, Documents documents) {
+    this.queries = queries;
+    this.documents = documents;
+  }
+
+  @Override
+  public void addTo(Routes routes) {
+    routes
+        .get("catalog/datacenters", Action.BROWSE, this::datacenters)
+        .get(
+            "catalog/services",
+            Action.BROWSE,
+            exchange -> queries.namespace(exchange, this::services))
+        .get("catalog/service/{service}", Action.READ, this::service)
+        .get("catalog/nodes", Action.BROWSE, exchange -> queries.namespace(exchange, this::nodes))
+        .get("catalog/node/{node}", Action.BROWSE, exchange -> node(exchange, true))
+        .get("catalog/node-services/{node}", Action.BROWSE, exchange -> node(exchange, false));
+  }
+
+  private Uni<HttpResult> datacenters(Exchange exchange) {
+    return exchange.constant(
+        ConsulQuery.withIndex(ConsulJson.ok(List.of(documents.datacenter())), Versioned.ABSENT));
+  }
+
+  private Map<String, List<String>> services(NamespaceView namespace, Criteria criteria) {
+    Predicate<JsonNode> filter = FilterParser.parse(criteria.expression());
+    Map<String, List<String>> services = new LinkedHashMap<>();
+    for (ServiceView service : namespace.services().toList()) {
+      if (criteria.selectsAll()) {
+        services.put(
+            service.name(),
+            tagCache.get(service.identity(), key -> tags(ServiceEntry.all(service))));
+      } else {
+        var found =
+            criteria
+                .select(service)
+                .filter(entry -> filter.test(documents.catalogService(entry)))
+                .toList();
+        if (!found.isEmpty()) {
+          services.put(service.name(), tags(found.stream()));
+        }
+      }
+    }
+    return services;
+  }
+
+  private static List<String> tags(Stream<ServiceEntry> entries) {
+    return entries.flatMap(entry -> entry.tags().stream()).distinct().sorted().toList();
+  }
+
+  private Uni<HttpResult> service(Exchange exchange) {
+    return queries.service(
+        exchange, false, (entries, criteria) -> entries.map(documents::catalogService));
+  }
+
+  private List<ObjectNode> nodes(NamespaceView namespace, Criteria criteria) {
+    Map<String, ObjectNode> nodes = new TreeMap<>();
+    criteria
+        .select(namespace)
+        .forEach(entry -> nodes.computeIfAbsent(entry.node(), name -> documents.node(entry)));
+    return criteria.filter(nodes.values().stream());
+  }
+
+  private Uni<HttpResult> node(Exchange exchange, boolean keyedById) {
+    String node = exchange.path("node");
+    return queries.namespace(
+        exchange,
+        (namespace, criteria) -> {
+          var entries =
+              criteria.select(namespace).filter(entry -> entry.node().equals(node)).toList();
+          if (entries.isEmpty()) {
+            return keyedById
+                ? NullNode.getInstance()
+                : Documents.object().putNull("Node").putNull("Services");
+          }
+          List<ObjectNode> services = criteria.filter(entries.stream().map(documents::service));
+          return Documents.object()
+              .putPOJO("Node", documents.node(entries.get(0)))
+              .putPOJO(
+                  "Services", keyedById ? Documents.keyedBy("ID", services.stream()) : services);
+        });
+  }
+}

@@ -1,0 +1,61 @@
+package dev.muster.protocol.consul.catalog;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.protocol.consul.GoBoolean;
+import dev.muster.protocol.consul.filter.FilterParser;
+import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.service.discovery.NamespaceView;
+import dev.muster.service.discovery.ServiceView;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The parameters that narrow and order a result.
+ *
+ * @param nodeMeta {@code key:value} pairs that a node must have
+ * @param near the node whose instances come first, or empty
+ */
+record Criteria(
+    List<String> tags, List<String> nodeMeta, boolean passing, String near, String expression) {
+  static Criteria of(Exchange exchange) {
+    String near = exchange.parameter("near", "");
+    return new Criteria(
+        exchange.parameters("tag").stream().filter(tag -> !tag.isEmpty()).toList(),
+        exchange.parameters("node-meta"),
+        exchange.has("passing")
+            && GoBoolean.parse("passing", exchange.parameter("passing", "true")),
+        near.equals("_agent") || near.equals("_ip") ? exchange.call().caller().address() : near,
+        exchange.parameter("filter", ""));
+  }
+
+  /** Returns the instances of a service that have the tags and node metadata. */
+  Stream<ServiceEntry> select(ServiceView service) {
+    return ServiceEntry.all(service)
+        .filter(
+            entry ->
+                tags.stream()
+                    .allMatch(tag -> entry.tags().stream().anyMatch(tag::equalsIgnoreCase)))
+        .filter(entry -> nodeMeta.stream().allMatch(pair -> hasPair(entry.nodeMeta(), pair)))
+        .sorted(Comparator.comparing(entry -> !entry.node().equals(near)));
+  }
+
+  Stream<ServiceEntry> select(NamespaceView namespace) {
+    return namespace.services().flatMap(this::select);
+  }
+
+  /** Applies the filter expression. */
+  List<ObjectNode> filter(Stream<ObjectNode> objects) {
+    return objects.filter(FilterParser.parse(expression)).toList();
+  }
+
+  boolean selectsAll() {
+    return tags.isEmpty() && nodeMeta.isEmpty() && expression.isEmpty();
+  }
+
+  private static boolean hasPair(Map<String, String> meta, String pair) {
+    String[] parts = pair.split(":", 2);
+    return (parts.length == 2 ? parts[1] : "").equals(meta.get(parts[0]));
+  }
+}

@@ -1,0 +1,107 @@
+package dev.muster.protocol.consul.catalog;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.protocol.consul.ConsulJson;
+import dev.muster.service.ServiceException;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fields of a Consul registration that an instance has no place for. They are stored as {@code
+ * consul.*} metadata, and a long value continues under {@code consul.NAME.2} and so on. Mutable.
+ */
+public final class Extras {
+  public static final String PREFIX = "consul.";
+
+  /** Except for the node, each is stored only if it cannot be derived from the instance. */
+  public enum Key {
+    NODE,
+    /** Set for a node that was registered through the catalog, and so has no agent. */
+    NODE_ADDRESS,
+    NODE_META,
+    ID,
+    NO_ADDRESS,
+    NO_PORT,
+    TAGS,
+    TAG_OVERRIDE,
+    TAGGED_ADDRESSES,
+    WARNING_WEIGHT,
+    CHECKS,
+    /** The reason for service maintenance. */
+    MAINTENANCE;
+
+    private final String stored = PREFIX + name().toLowerCase(Locale.ROOT).replace('_', '-');
+
+    private String part(int number) {
+      return number == 1 ? stored : stored + "." + number;
+    }
+  }
+
+  private final SortedMap<String, String> metadata;
+
+  public Extras(Map<String, String> metadata) {
+    this.metadata = new TreeMap<>(metadata);
+  }
+
+  public boolean has(Key key) {
+    return metadata.containsKey(key.stored);
+  }
+
+  public String text(Key key, String otherwise) {
+    StringBuilder value = new StringBuilder();
+    for (int part = 1; metadata.containsKey(key.part(part)); part++) {
+      value.append(metadata.get(key.part(part)));
+    }
+    return value.isEmpty() ? otherwise : value.toString();
+  }
+
+  /**
+   * Parses a value. A malformed one counts as missing, because other protocols can write any
+   * metadata.
+   */
+  public JsonNode json(Key key) {
+    try {
+      return has(key)
+          ? ConsulJson.decode(text(key, "").getBytes(StandardCharsets.UTF_8), JsonNode.class)
+          : MissingNode.getInstance();
+    } catch (ServiceException malformed) {
+      return MissingNode.getInstance();
+    }
+  }
+
+  /** Sets a value. An empty one removes the key. */
+  public void put(Key key, String value) {
+    metadata.remove(key.stored);
+    metadata.keySet().removeIf(name -> name.startsWith(key.stored + "."));
+    byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
+    for (int start = 0, part = 1; start < utf8.length; part++) {
+      int end = Math.min(utf8.length, start + DiscoveryLimits.METADATA_VALUE_BYTES_MAX);
+      while (end < utf8.length && (utf8[end] & 0xC0) == 0x80) {
+        end--; // Do not split a character.
+      }
+      metadata.put(key.part(part), new String(utf8, start, end - start, StandardCharsets.UTF_8));
+      start = end;
+    }
+  }
+
+  /** Stores a value as JSON, unless it is null or equals the default. */
+  public <T> void putJson(Key key, @Nullable T value, T defaultValue) {
+    put(
+        key,
+        value == null || value.equals(defaultValue)
+            ? ""
+            : new String(ConsulJson.encode(value), StandardCharsets.UTF_8));
+  }
+
+  /** Returns the user's metadata together with the extras. */
+  public SortedMap<String, String> metadata() {
+    return Collections.unmodifiableSortedMap(metadata);
+  }
+}

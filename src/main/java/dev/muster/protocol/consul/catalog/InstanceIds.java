@@ -1,0 +1,43 @@
+package dev.muster.protocol.consul.catalog;
+
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/**
+ * Builds instance ids as {@code node:id}, because a Consul service ID is unique only on its node.
+ * With the node first, a node's instances are a range in each service.
+ */
+public final class InstanceIds {
+  private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,126}");
+  private static final int READABLE_CHARS_MAX = 100;
+
+  private InstanceIds() {}
+
+  public static String of(String node, String serviceId) {
+    return prefix(node) + escape(serviceId);
+  }
+
+  public static String prefix(String node) {
+    return escape(node) + ":";
+  }
+
+  /** Returns the text if it is usable in an id, otherwise its hash and a readable approximation. */
+  public static String escape(String text) {
+    if (PLAIN.matcher(text).matches()) {
+      return text;
+    }
+    return hash(text)
+        + "@"
+        + text.substring(0, Math.min(text.length(), READABLE_CHARS_MAX))
+            .replaceAll("[^A-Za-z0-9._]", "-");
+  }
+
+  public static String hash(String text) {
+    return Long.toHexString(uuid(text).getLeastSignificantBits());
+  }
+
+  public static UUID uuid(String text) {
+    return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
+  }
+}

@@ -1,0 +1,256 @@
+package dev.muster.protocol.consul;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.discovery.InstanceKey;
+import dev.muster.ledger.Ledger;
+import dev.muster.protocol.rest.Http;
+import dev.muster.service.watch.WaitingCalls;
+import io.grpc.Server;
+import io.grpc.netty.NettyServerBuilder;
+import io.grpc.protobuf.services.HealthStatusManager;
+import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.RestAssured;
+import io.restassured.path.json.JsonPath;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.http.HttpResponse;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@QuarkusTest
+class ConsulDiscoveryTest {
+  private static final String REGISTER = "agent/service/register";
+  private static final String WEB = "{'ID':'w','Name':'web','Port':80,'Check':{'TTL':'5m'}}";
+  private static final String HEALTH = "health/service/web";
+
+  @Inject WaitingCalls waiting;
+  @Inject Ledger ledger;
+
+  private String namespace;
+
+  @BeforeEach
+  void createNamespace() {
+    namespace = Http.namespace();
+  }
+
+  @AfterEach
+  void deregister() {
+    put("catalog/deregister", "{'Node':'127.0.0.1'}");
+  }
+
+  @Test
+  void keepsEqualIdsFromTwoHostsApart() throws IOException {
+    put(REGISTER, WEB);
+    putFromSecondHost(REGISTER, WEB);
+    putFromSecondHost("agent/check/pass/service:w", "");
+    assertEquals(List.of("w", "w"), json(HEALTH).getList("Service.ID"));
+    assertEquals(List.of("127.0.0.2"), json(HEALTH + "?passing").getList("Node.Address"));
+    assertEquals(
+        List.of("127.0.0.2", "127.0.0.1"), json(HEALTH + "?near=127.0.0.2").getList("Node.Node"));
+    putFromSecondHost("agent/service/deregister/w", "");
+    assertEquals(List.of("127.0.0.1"), json(HEALTH).getList("Node.Address"));
+  }
+
+  @Test
+  void indexFollowsOnlyItsServiceAndNeverDecreases() {
+    var created = block(HEALTH);
+    put(REGISTER, WEB);
+    assertEquals(List.of("w"), JsonPath.from(created.join().body()).getList("Service.ID"));
+    put("agent/check/pass/service:w", "");
+    long index = index(get(HEALTH));
+    put("agent/check/pass/service:w", "");
+    put(REGISTER, WEB);
+    put(REGISTER, "{'Name':'other'}");
+    assertEquals(index, index(get(HEALTH + "?wait=20ms&index=" + index)));
+    assertEquals(index, index(get(HEALTH + "?index=" + Long.MAX_VALUE)));
+
+    var emptied = block(HEALTH);
+    put("agent/service/deregister/w", "");
+    assertEquals("[]", emptied.join().body().strip());
+    assertTrue(index(emptied.join()) > index);
+    // Deletes the empty service, as the leader eventually does.
+    ledger
+        .submit(
+            new Command.Transact(
+                List.of(), List.of(new Change.Delete(InstanceKey.servicePath(namespace, "web")))))
+        .join();
+    assertTrue(index(get(HEALTH)) >= index(emptied.join()));
+  }
+
+  @Test
+  void serviceListAndHashQueriesWaitThroughHealthChanges() {
+    put(REGISTER, WEB);
+    var list = block("catalog/services");
+    String hash = json("agent/service/w").getString("ContentHash");
+    var definition = Http.getLater(path("agent/service/w?hash=" + hash));
+    Http.await("both queries wait", () -> waiting.count() == 2);
+    put("agent/check/pass/service:w", "");
+    put(REGISTER, "{'ID':'w','Name':'web','Tags':['new']}");
+    assertEquals(List.of("new"), JsonPath.from(list.join().body()).getList("web"));
+    assertEquals(List.of("new"), JsonPath.from(definition.join().body()).getList("Tags"));
+  }
+
+  @Test
+  void sharesInstancesWithTheRestApi() {
+    put(
+        REGISTER,
+        "{'ID':'w','Name':'web','Address':'127.0.0.2','Port':80,'Meta':{'zone':'a'},'Check':{'TTL':'5m'}}");
+    put("agent/service/maintenance/w?enable=true&reason=upgrade", "");
+    JsonPath instance = rest("GET", "127.0.0.1:w", "");
+    assertEquals("a", instance.getString("zone"));
+    assertEquals("critical", instance.getString("health"));
+    assertTrue(instance.getBoolean("draining"));
+    assertEquals(
+        Map.of("zone", "a", "consul.node", "127.0.0.1", "consul.maintenance", "upgrade"),
+        instance.getMap("metadata"));
+
+    rest(
+        "PUT",
+        "native",
+        "{'address':'127.0.0.3','port':81,'version':'2','metadata':{'consul.tags':'[','consul.checks':'7'}}");
+    JsonPath passing = json(HEALTH + "?passing");
+    assertEquals(List.of("native"), passing.getList("Service.ID"));
+    assertEquals(Map.of("version", "2"), passing.getMap("[0].Service.Meta"));
+    assertEquals(List.of("serfHealth", "service:native"), passing.getList("[0].Checks.CheckID"));
+    assertEquals(Set.of("w"), json("agent/services").getMap("").keySet());
+  }
+
+  @Test
+  void preservesIdsAndTagsThatMusterDoesNotAllow() {
+    String longTag = "€".repeat(700);
+    put(
+        REGISTER,
+        "{'id':'_a/b c','NAME':'web','meta':null,'check':{},'x':1,'tags':['z','a,b','','"
+            + longTag
+            + "']}");
+    assertEquals(List.of("z", "a,b", "", longTag), json("agent/service/_a/b%20c").getList("Tags"));
+    assertEquals(List.of("_a/b c"), json(HEALTH + "?tag=a,b").getList("Service.ID"));
+  }
+
+  @Test
+  void runsHttpTcpAndGrpcChecks() throws IOException {
+    var health = new HealthStatusManager();
+    Server grpc =
+        NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.2", 0))
+            .addService(health.getHealthService())
+            .build()
+            .start();
+    try {
+      put(
+          REGISTER,
+          """
+          {'Name':'web','Port':%d,'Checks':[{'HTTP':'/q/health/live','Interval':'1s'},
+            {'TCP':'127.0.0.2:%d','Interval':'1s'},{'GRPC':'127.0.0.2:%<d','Interval':'1s'}]}
+          """
+              .formatted(RestAssured.port, grpc.getPort()));
+      awaitStatuses("passing", "passing", "passing");
+      assertEquals(List.of("http", "tcp", "grpc"), json("health/checks/web").getList("Type"));
+      health.enterTerminalState();
+      awaitStatuses("passing", "passing", "critical");
+    } finally {
+      deregister();
+      grpc.shutdownNow();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+      'Check':{'Args':['true'],'Interval':'1s'} | not supported
+      'Check':{'HTTP':'/'}                      | Interval
+      'Check':{'TTL':'5'}                       | TTL
+      'Check':{'TTL':'5s','Status':'fine'}      | Status
+      'Checks':[{'TTL':'5s'},{'TTL':'6s'}]      | only one
+      'Meta':{'consul.node':'other'}            | Meta
+      'Kind':'connect-proxy'                    | not supported
+      'Port':70000                              | port
+      """)
+  void rejectsInvalidServices(String fields, String cause) {
+    var response = send("PUT", path(REGISTER), "{'Name':'web'," + fields + "}");
+    assertEquals(4, response.statusCode() / 100, response.body());
+    assertTrue(response.body().contains(cause), response.body());
+    assertEquals(List.of(), json(HEALTH).getList(""));
+  }
+
+  private void awaitStatuses(String... statuses) {
+    Http.await(
+        Arrays.toString(statuses),
+        () -> json("health/checks/web").getList("Status").equals(List.of(statuses)));
+  }
+
+  private CompletableFuture<HttpResponse<String>> block(String query) {
+    Http.await("earlier queries have ended", () -> waiting.count() == 0);
+    var response = Http.getLater(path(query + "?index=" + index(get(query))));
+    Http.await("the query waits", () -> waiting.count() == 1);
+    return response;
+  }
+
+  private void putFromSecondHost(String endpoint, String body) throws IOException {
+    try (Socket socket =
+        new Socket("127.0.0.1", RestAssured.port, InetAddress.getByName("127.0.0.2"), 0)) {
+      Http.write(
+          socket,
+          "PUT %s HTTP/1.1\r\nHost: localhost\r\nContent-Length: %d\r\n\r\n%s"
+              .formatted(path(endpoint), body.length(), body.replace('\'', '"')));
+      String head = Http.readUntil(socket, "\r\n\r\n");
+      assertTrue(head.startsWith("HTTP/1.1 200"), head);
+    }
+  }
+
+  private static long index(HttpResponse<String> response) {
+    return response.headers().firstValueAsLong("X-Consul-Index").orElseThrow();
+  }
+
+  private String path(String endpoint) {
+    return "/ns/" + namespace + "/v1/" + endpoint;
+  }
+
+  private JsonPath rest(String method, String id, String body) {
+    return JsonPath.from(
+        ok(send(
+                method,
+                Http.API + "/namespaces/" + namespace + "/services/web/instances/" + id,
+                body))
+            .body());
+  }
+
+  private JsonPath json(String endpoint) {
+    return JsonPath.from(get(endpoint).body());
+  }
+
+  private HttpResponse<String> get(String endpoint) {
+    return ok(Http.getLater(path(endpoint)).join());
+  }
+
+  private void put(String endpoint, String body) {
+    ok(send("PUT", path(endpoint), body));
+  }
+
+  private static HttpResponse<String> send(String method, String path, String body) {
+    return Http.later(method, path, body.replace('\'', '"'), "Content-Type", "application/json")
+        .join();
+  }
+
+  private static HttpResponse<String> ok(HttpResponse<String> response) {
+    assertEquals(2, response.statusCode() / 100, response.body());
+    return response;
+  }
+}

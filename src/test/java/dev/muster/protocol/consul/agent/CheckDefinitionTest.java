@@ -1,0 +1,73 @@
+package dev.muster.protocol.consul.agent;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.muster.discovery.InstanceStatus;
+import dev.muster.discovery.Presence;
+import dev.muster.discovery.Registration;
+import dev.muster.discovery.check.CheckSpec;
+import dev.muster.discovery.check.CheckTerms;
+import dev.muster.discovery.check.TargetPort;
+import dev.muster.discovery.check.TlsTerms;
+import dev.muster.protocol.consul.ConsulJson;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CheckDefinitionTest {
+  private static CheckDefinition parse(String fields) {
+    return ConsulJson.decode(
+        ("{" + fields + "}").replace('\'', '"').getBytes(StandardCharsets.UTF_8),
+        CheckDefinition.class);
+  }
+
+  private static CheckSpec spec(String fields) {
+    return parse("'interval':'1500ms'," + fields).toSpec("c", "app");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/health, app, 8080, /health",
+    "http://localhost:81, app, 81, /",
+    "http://[::1]:81/a?b=c#d, app, 81, /a?b=c",
+    "https://APP?x, app, 443, /?x",
+    "http://admin_1/up, admin_1, 80, /up"
+  })
+  void resolvesUrlsAgainstTheInstance(String url, String host, int port, String path) {
+    var http = (CheckSpec.Http) spec("'http':'" + url + "'");
+    assertEquals(host, http.terms().port().hostOr("app"));
+    assertEquals(port, http.terms().port().of(8080, Map.of()));
+    assertEquals(path, http.path());
+    assertEquals(url.startsWith("https"), http.tls() != null);
+  }
+
+  @Test
+  void turnsCredentialsIntoAHeader() {
+    var http = (CheckSpec.Http) spec("'HTTP':'http://a:b@app','Header':{'X-A':['1','2']}");
+    assertEquals(Map.of("authorization", "Basic YTpi", "x-a", "1, 2"), http.headers());
+  }
+
+  @Test
+  void convertsGrpcChecks() {
+    CheckTerms terms =
+        CheckTerms.of("c")
+            .withPort(new TargetPort.Numbered(90))
+            .every(2_000, 2_000)
+            .withThresholds(1, 4);
+    assertEquals(
+        new CheckSpec.Grpc(terms, "shop.Cart", new TlsTerms(false, null, null)),
+        spec(
+            "'GRPC':'app:90/shop.Cart','GRPCUseTLS':true,'tls_skip_verify':true,'FailuresBeforeCritical':4"));
+  }
+
+  @Test
+  void deregistersAfterAtLeastAMinute() {
+    var editor = new RegistrationEditor("web", "w", Registration.of("app", 80));
+    editor.putCheck("service:w", parse("'TTL':5000000000,'DeregisterCriticalServiceAfter':'1s'"));
+    assertEquals(new Presence.Lease(5_000, 60_000L), editor.build().presence());
+    assertEquals(
+        Map.of(InstanceStatus.HEARTBEAT, 60_000L), editor.build().agent().removeAfterMillis());
+  }
+}
