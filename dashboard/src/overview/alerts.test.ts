@@ -83,6 +83,7 @@ test("nodes that are behind are told of, whoever answers this page, and whether 
   // A follower answers: of others it knows only what they say.
   const members = ["n1", "n2", "n3"].map((name) => ({
     name,
+    role: "voter" as const,
     leader: name === "n2",
     reachable: true,
   }));
@@ -101,7 +102,12 @@ test("a lag that nobody tells is not known", () => {
   const some = { nodes: [node("n1"), node("n2")], silentNodes: ["n3", "n4", "n5"] };
   expect(lagOf(cluster([], { all: some }))).toEqual({ most: 0, unknown: ["n3", "n4", "n5"] });
   const before = { nodes: [node("n1"), node("n2", { lag: 9 })], silentNodes: [] };
-  const members = ["n1", "n2"].map((name) => ({ name, leader: false, reachable: name === "n1" }));
+  const members = ["n1", "n2"].map((name) => ({
+    name,
+    role: "voter" as const,
+    leader: false,
+    reachable: name === "n1",
+  }));
   expect(lagOf(cluster([], { all: before, members }))).toEqual({ most: 0, unknown: ["n2"] });
 });
 

@@ -125,8 +125,10 @@ class SingleNodeIT {
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void listensOnTheTwoPortsOfItsDoorsOnly() throws IOException {
-    assertEquals(Set.of(node.httpPort(), node.zooKeeperPort()), ListeningPorts.of(node.pid()));
+  void listensOnlyForHttpZooKeeperAndNacosClients() throws IOException {
+    assertEquals(
+        Set.of(node.httpPort(), node.zooKeeperPort(), node.httpPort() + 1_000),
+        ListeningPorts.of(node.pid()));
   }
 
   @Test
@@ -158,7 +160,13 @@ class SingleNodeIT {
       Await.until(
           Duration.ofSeconds(60),
           () -> "both wait",
-          () -> client.get(uri, "/q/metrics").text().contains("muster_watchers_parked 2.0"));
+          () ->
+              List.of("true", "true")
+                  .equals(
+                      client
+                          .get(uri, ITEM.replace("/configs/", "/listeners/"))
+                          .json()
+                          .findValuesAsText("connected")));
       node.stop();
       assertEquals(304, poll.get(60, TimeUnit.SECONDS).status());
       String events = new String(stream.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

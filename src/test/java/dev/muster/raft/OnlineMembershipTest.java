@@ -97,7 +97,7 @@ class OnlineMembershipTest {
     List<String> expected = List.copyOf(acknowledged);
     for (RaftLedger node : nodes.values()) {
       retry(node::fresh);
-      assertEquals(Set.of("n2", "n3", "n4", "n5", "n6"), node.status().voters());
+      assertEquals(List.of("n2", "n3", "n4", "n5", "n6"), node.status().voters());
       expected.forEach(
           key -> assertNotNull(node.local().tree().find(dev.muster.core.Path.of(key)), key));
     }

@@ -1,6 +1,7 @@
 package dev.muster.protocol.nacos;
 
 import static io.restassured.RestAssured.given;
+import static org.hamcrest.Matchers.containsString;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -42,6 +43,12 @@ class NacosGrpcTest {
   void disconnect() {
     client.close();
     Http.await("all connections are closed", () -> server.connections() == 0);
+  }
+
+  @Test
+  void connectionsAreCounted() {
+    register(client, 80);
+    given().get("/q/metrics").then().body(containsString("\nmuster_nacos_connections 1.0"));
   }
 
   @Test
