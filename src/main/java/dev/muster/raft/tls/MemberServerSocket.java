@@ -145,5 +145,11 @@ final class MemberServerSocket extends ServerSocket {
     threads.shutdownNow();
     strangers.forEach(MemberServerSocket::close);
     members.forEach(MemberServerSocket::close);
+    try {
+      // The port stays bound until the listening thread has returned from accept.
+      var unused = threads.awaitTermination(HANDSHAKE_SECONDS_MAX, TimeUnit.SECONDS);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

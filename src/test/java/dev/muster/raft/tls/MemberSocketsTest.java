@@ -3,6 +3,7 @@ package dev.muster.raft.tls;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.cluster.Ports;
 import dev.muster.raft.tls.TestAuthority.Wish;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -59,6 +60,20 @@ class MemberSocketsTest {
     clients.add(client);
     client.connect(server.getLocalSocketAddress(), 30_000);
     return client.getOutputStream();
+  }
+
+  @Test
+  void thePortIsFreeOnceTheServerIsClosed() throws Exception {
+    RenewedCredentials credentials = credentials();
+    int port = Ports.free();
+    var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    for (int i = 0; i < 200; i++) {
+      try (ServerSocket server = new MemberSockets(credentials).createServerSocket("test")) {
+        server.bind(address);
+        assertEquals(port, server.getLocalPort());
+        Thread.yield(); // Lets the listener block in accept.
+      }
+    }
   }
 
   /** JGroups accepts one after the other, and waits two seconds for the first words of each. */
