@@ -1,9 +1,7 @@
 package dev.muster.codec;
 
-import static dev.muster.codec.CoreWire.ATTRIBUTES;
 import static dev.muster.codec.CoreWire.FEATURE;
 import static dev.muster.codec.CoreWire.LIFE;
-import static dev.muster.codec.CoreWire.PATH;
 import static dev.muster.codec.CoreWire.SESSION_ID;
 import static dev.muster.codec.Wire.BOOL;
 import static dev.muster.codec.Wire.BYTES;
@@ -20,10 +18,17 @@ import dev.muster.core.Acl;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
 import dev.muster.core.Guard;
+import dev.muster.core.Path;
+import org.pcollections.PSortedMap;
 
 /** What the log's entries hold. The tables are the format's documentation. */
 final class CommandWire {
   private CommandWire() {}
+
+  private static final Wire<Path> PATH = new Interner<>(CoreWire.PATH);
+
+  private static final Wire<PSortedMap<String, String>> ATTRIBUTES =
+      new Interner<>(CoreWire.ATTRIBUTES);
 
   private static final Wire<Acl.Who> WHO =
       record(Acl.Who::new, TEXT.from(Acl.Who::scheme), TEXT.from(Acl.Who::id));

@@ -1,6 +1,7 @@
 package dev.muster.codec;
 
 import dev.muster.core.Bytes;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,9 @@ final class Input {
   private final int limit;
   private int position;
   private String writer;
+
+  /** A publish carries its content twice, for the item and its release, which then share it. */
+  private Bytes lastBytes = Bytes.EMPTY;
 
   /**
    * @param source what is read, as the subject of a sentence: "entry 4711"
@@ -113,9 +117,12 @@ final class Input {
     }
     position = start;
     int length = count();
-    Bytes value = Bytes.copyOf(buffer, position, length);
+    byte[] previous = lastBytes.array();
+    if (!Arrays.equals(previous, 0, previous.length, buffer, position, position + length)) {
+      lastBytes = Bytes.copyOf(buffer, position, length);
+    }
     position += length;
-    return value;
+    return lastBytes;
   }
 
   String text() {

@@ -2,6 +2,7 @@ package dev.muster.codec;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +13,7 @@ import dev.muster.core.Entry;
 import dev.muster.core.Feature;
 import dev.muster.core.Path;
 import dev.muster.core.RandomStates;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -20,6 +22,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.pcollections.TreePMap;
 
 class EntryCodecTest {
 
@@ -35,6 +38,27 @@ class EntryCodecTest {
       assertArrayEquals(bytes, EntryCodec.encode(read));
       states.apply(read);
     }
+  }
+
+  @Test
+  void equalValuesShareMemoryAfterDecoding() {
+    List<Change> changes = new ArrayList<>();
+    for (String content : List.of("same", "same", "else")) {
+      changes.add(new Change.Put(Path.of("/a"), Bytes.utf8(content), TreePMap.singleton("k", "v")));
+    }
+    byte[] encoded =
+        EntryCodec.encode(
+            new Entry(1, "n1", 1, 1, List.of(new Command.Transact(List.of(), changes))));
+
+    Command command = EntryCodec.decode(encoded, 0, encoded.length).commands().get(0);
+
+    List<Change> decoded = ((Command.Transact) command).changes();
+    assertEquals(changes, decoded);
+    Change.Put first = (Change.Put) decoded.get(0);
+    Change.Put second = (Change.Put) decoded.get(1);
+    assertSame(first.path(), second.path());
+    assertSame(first.data(), second.data());
+    assertSame(first.attributes(), second.attributes());
   }
 
   @Test
