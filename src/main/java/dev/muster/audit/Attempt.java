@@ -67,7 +67,8 @@ public record Attempt(
   }
 
   private static String tidy(String text) {
-    String safe = TOKEN.matcher(text).replaceAll("$1$2" + CUT);
+    boolean mayHoldToken = text.contains("muster") || text.contains("eyJ");
+    String safe = mayHoldToken ? TOKEN.matcher(text).replaceAll("$1$2" + CUT) : text;
     if (safe.length() <= AuditLimits.TEXT_CHARS_MAX) {
       return safe;
     }

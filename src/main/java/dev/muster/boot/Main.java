@@ -24,6 +24,8 @@ public final class Main {
     // RequestGate and StrictRequests explain malformed requests. Vert.x would send an empty 400.
     System.setProperty("vertx.disableURIValidation", "true");
     System.setProperty("io.netty.bootstrap.extensions", "serviceload");
+    // JGroups' SLF4J adapter formats trace messages even if they are disabled.
+    System.setProperty("jgroups.use.jdk_logger", "true");
     // Members and checked instances move, so cache DNS results briefly and failures not at all.
     Security.setProperty("networkaddress.cache.negative.ttl", "0");
     Security.setProperty("networkaddress.cache.ttl", "5");

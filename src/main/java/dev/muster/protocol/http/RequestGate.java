@@ -11,6 +11,7 @@ import dev.muster.service.ServiceException;
 import io.quarkus.arc.All;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.vertx.http.runtime.filters.Filters;
+import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
@@ -40,6 +41,9 @@ public class RequestGate {
   /** Runs before all of Quarkus' own routes. */
   private static final int PRIORITY = 1_000_000;
 
+  /** A filter with this priority runs right after Quarkus' authentication filter. */
+  private static final int QUARKUS_AUTHENTICATION_PRIORITY = 200;
+
   private final List<HttpProtocol> protocols;
   private final Admittance admittance;
   private final Policy policy;
@@ -59,6 +63,7 @@ public class RequestGate {
 
   void register(@Observes Filters filters) {
     filters.register(this::filter, PRIORITY);
+    filters.register(RequestGate::dropAuthFailureHandler, QUARKUS_AUTHENTICATION_PRIORITY);
   }
 
   void register(@Observes Router router) {
@@ -83,6 +88,15 @@ public class RequestGate {
     } catch (ServiceException error) {
       reject(context, error);
     }
+  }
+
+  /**
+   * The gate reports authentication failures itself. If Quarkus REST finds the default handler for
+   * them, it rebuilds its routing table on every request, which costs a tenth of a read.
+   */
+  private static void dropAuthFailureHandler(RoutingContext context) {
+    context.remove(QuarkusHttpUser.AUTH_FAILURE_HANDLER);
+    context.next();
   }
 
   private void route(RoutingContext context) {

@@ -36,17 +36,25 @@ public final class StrictRequests extends ChannelInitializerExtension {
     return known == null ? new HttpServerOptions() : known;
   }
 
-  /** Captures the server's options. */
+  /** Adjusts and captures the server's options. */
   @Singleton
   public static class Limits implements HttpServerOptionsCustomizer {
     @Override
     public void customizeHttpServer(HttpServerOptions ofServer) {
-      options = ofServer;
+      customize(ofServer);
     }
 
     @Override
     public void customizeHttpsServer(HttpServerOptions ofServer) {
-      options = ofServer;
+      customize(ofServer);
+    }
+
+    private static void customize(HttpServerOptions server) {
+      // There are no WebSockets, and their compression adds a handler that inspects every request.
+      options =
+          server
+              .setPerFrameWebSocketCompressionSupported(false)
+              .setPerMessageWebSocketCompressionSupported(false);
     }
   }
 
