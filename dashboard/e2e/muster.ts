@@ -1,5 +1,5 @@
 import { spawn, type ChildProcess } from "node:child_process";
-import { createWriteStream } from "node:fs";
+import { createWriteStream, existsSync } from "node:fs";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
@@ -10,6 +10,8 @@ import { setTimeout as pause } from "node:timers/promises";
 const JAR =
   process.env.MUSTER_JAR ??
   resolve(import.meta.dirname, "../../target/quarkus-app/quarkus-run.jar");
+/** The startup cache that `./verify build` creates. */
+const CACHE = resolve(JAR, "../../cache/server.jsa");
 /** For servers that live for a minute. */
 const JVM = [
   "-Xmx384m",
@@ -18,6 +20,7 @@ const JVM = [
   "-XX:MetaspaceSize=256m",
   "-XX:+UnlockDiagnosticVMOptions",
   "-XX:-BytecodeVerificationRemote",
+  ...(existsSync(CACHE) ? [`-XX:SharedArchiveFile=${CACHE}`, "-Xlog:cds*=off"] : []),
 ];
 const READY_MILLIS = 90_000;
 

@@ -4,19 +4,19 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /** Waits for conditions with a deadline; never sleeps for a guess. */
-final class Await {
+public final class Await {
   private static final long POLL_MILLIS = 20;
 
   private Await() {}
 
   /** A condition that may fail while it is not yet true. */
   @FunctionalInterface
-  interface Condition {
+  public interface Condition {
     boolean holds() throws Exception;
   }
 
   /** Returns once the condition holds; fails with what it saw last when the deadline passes. */
-  static void until(Duration deadline, Supplier<String> what, Condition condition) {
+  public static void until(Duration deadline, Supplier<String> what, Condition condition) {
     long end = System.nanoTime() + deadline.toNanos();
     Exception last = null;
     while (true) {

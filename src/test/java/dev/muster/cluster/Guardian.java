@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
  * Kills the processes it was told of as soon as this JVM is gone, however it went: a shell that
  * reads our pipe sees its end even after a kill -9, which runs no shutdown hook.
  */
-final class Guardian {
+public final class Guardian {
   // "+1" remembers a process, "-1" forgets it.
   private static final String SCRIPT =
       """
@@ -42,7 +42,7 @@ final class Guardian {
     return instance;
   }
 
-  static void guard(Process process) throws IOException {
+  public static void guard(Process process) throws IOException {
     instance().tell("+" + process.pid());
     var unused =
         process

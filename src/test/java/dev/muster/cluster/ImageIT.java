@@ -21,14 +21,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Does outside of a container what {@code Dockerfile.jvm} does in its last stage, with what {@code
- * .ci/extended images} has packaged for it. Needs a JDK as new as the image's, or is skipped.
- */
+/** Runs the last stage of {@code Dockerfile.jvm} outside a container. Skipped without a JDK 25. */
 @Tag("extended")
 class ImageIT {
   private static final Path LOGS = Path.of("target", "cluster-logs", "ImageIT");
-  private static final Path PACKAGE = Path.of("target", "image");
+  private static final Path PACKAGE = Path.of("target", "quarkus-app");
   private static final String PACKAGE_OF_THE_IMAGE = "/muster/target/quarkus-app/";
   private static final long TRAINED_WITHIN_MINUTES = 4;
 
@@ -38,7 +35,6 @@ class ImageIT {
   void theServerStartsWithWhatItsJvmHasLearned() throws Exception {
     String java = System.getenv("JAVA25_HOME");
     assumeTrue(java != null, "needs a JDK of 25 or newer, which JAVA25_HOME names");
-    assumeTrue(Files.exists(PACKAGE), "needs what .ci/extended images packages into " + PACKAGE);
     String path = Path.of(java, "bin") + ":" + System.getenv("PATH");
     Dockerfile.Stage image = Dockerfile.of("Dockerfile.jvm").image();
     for (Instruction step : image.instructions()) {
@@ -93,7 +89,7 @@ class ImageIT {
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
     builder.environment().put("PATH", path);
-    builder.environment().put("TRAINING_PORT", Integer.toString(Ports.free()));
+    builder.environment().remove("JAVA_HOME");
     Process process = builder.start();
     try {
       assertTrue(process.waitFor(TRAINED_WITHIN_MINUTES, TimeUnit.MINUTES), command);

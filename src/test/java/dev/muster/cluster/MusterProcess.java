@@ -129,11 +129,28 @@ public final class MusterProcess implements AutoCloseable {
   private List<String> command() {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    Path build = jar == null ? jar() : jar;
+    command.addAll(launcherOptions(build));
     command.addAll(jvmOptions);
     properties.forEach((property, value) -> command.add("-D" + property + "=" + value));
     command.add("-jar");
-    command.add((jar == null ? jar() : jar).toString());
+    command.add(build.toString());
     return command;
+  }
+
+  /** Returns the launchers' JVM options and startup cache, if the jar's checkout has them. */
+  private static List<String> launcherOptions(Path build) {
+    Path target = build.getParent().getParent();
+    Path options = target.resolveSibling("src/main/dist/jvm/options");
+    Path cache = target.resolve("cache/server.jsa");
+    List<String> all = new ArrayList<>();
+    if (Files.exists(options)) {
+      all.add("@" + options);
+    }
+    if (Files.exists(cache)) {
+      all.addAll(List.of("-XX:SharedArchiveFile=" + cache, "-Xlog:cds*=off"));
+    }
+    return all;
   }
 
   /** Waits until the node exits or logs its first line, which it does before opening its data. */

@@ -28,6 +28,13 @@ final class Pods implements AutoCloseable {
 
   private final Manifests manifests;
   private final Dockerfile.Stage image = Dockerfile.of("Dockerfile.jvm").image();
+
+  /** The image's argument file, which is not part of the package that pods mount. */
+  private final List<String> imageOptions =
+      Files.readAllLines(Path.of("src/main/dist/jvm/options")).stream()
+          .filter(line -> line.startsWith("-"))
+          .toList();
+
   private final PodNetwork network;
   private final Path secrets;
   private final List<MusterProcess> processes = new ArrayList<>();
@@ -97,7 +104,9 @@ final class Pods implements AutoCloseable {
                 "--ignore-environment",
                 "--chdir=" + image.only("WORKDIR")));
     environment(pod.name(), address).forEach((name, value) -> command.add(name + "=" + value));
-    command.addAll(image.entryPoint());
+    for (String word : image.entryPoint()) {
+      command.addAll(word.equals("@options") ? imageOptions : List.of(word));
+    }
     pod.answersAt(uri(pod));
     pod.command(command).start();
   }

@@ -24,7 +24,7 @@ class ImagesTest {
   private static final Pattern JAVA = Pattern.compile("(?:temurin:|:jdk-)(\\d+)");
   private static final Pattern NODE = Pattern.compile("/node:(\\d+)");
 
-  /** The first whose JVM both writes and reads what {@code src/main/docker/train} makes. */
+  /** The first whose JVM both writes and reads what {@code src/main/dist/jvm/train} makes. */
   private static final int JAVA_WITH_AOT_CACHE = 25;
 
   @ParameterizedTest
