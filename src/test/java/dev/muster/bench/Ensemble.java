@@ -1,10 +1,16 @@
 package dev.muster.bench;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.muster.cluster.Await;
 import dev.muster.cluster.Ports;
 import dev.muster.protocol.zookeeper.RealZooKeeper;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -38,6 +44,23 @@ final class Ensemble implements AutoCloseable {
               "admin.enableServer=false"));
       servers.add(RealZooKeeper.launch(data, lines, jvmOptions));
       addresses.add("127.0.0.1:" + port);
+    }
+  }
+
+  /** Waits until every server reports that it leads or follows. */
+  void awaitServing() {
+    for (String address : addresses) {
+      int port = Integer.parseInt(address.substring(address.indexOf(':') + 1));
+      Await.until(
+          Duration.ofSeconds(60),
+          () -> address + " serves clients",
+          () -> {
+            try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+              socket.setSoTimeout(1_000);
+              socket.getOutputStream().write("srvr".getBytes(UTF_8));
+              return new String(socket.getInputStream().readAllBytes(), UTF_8).contains("Mode:");
+            }
+          });
     }
   }
 

@@ -1,8 +1,6 @@
 package dev.muster.bench;
 
 import dev.muster.cluster.MusterClient;
-import dev.muster.cluster.MusterCluster;
-import dev.muster.cluster.MusterProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -17,38 +15,31 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Failover {
   private static final int WRITERS_OF_A_NODE = 4;
   private static final Duration BEFORE = Duration.ofSeconds(2);
-  private static final Duration AFTER = Duration.ofSeconds(8);
+  private static final Duration AFTER = Duration.ofSeconds(12);
 
-  private final MusterCluster cluster;
-  private final String items;
+  private Failover() {}
 
-  Failover(MusterCluster cluster, String items) {
-    this.cluster = cluster;
-    this.items = items;
-  }
-
-  /** The longest time without an acknowledged write around one kill, in milliseconds. */
-  double round() throws Exception {
-    MusterProcess leader = cluster.leader();
+  /** Returns the longest time without an acknowledged write, in milliseconds. */
+  static double gapMillis(List<URI> followers, String items, Runnable killLeader)
+      throws InterruptedException {
     Gap gap = new Gap();
     List<Thread> writers = new ArrayList<>();
     long end = System.nanoTime() + BEFORE.plus(AFTER).toNanos();
-    for (MusterProcess node : cluster.nodes()) {
-      for (int i = 0; node != leader && i < WRITERS_OF_A_NODE; i++) {
-        String path = items + "failover-" + node.name() + "-" + i;
-        Thread writer = new Thread(() -> write(node.uri(), path, end, gap));
+    for (URI node : followers) {
+      for (int i = 0; i < WRITERS_OF_A_NODE; i++) {
+        String path = items + "failover-" + node.getPort() + "-" + i;
+        Thread writer = new Thread(() -> write(node, path, end, gap));
         writers.add(writer);
         writer.start();
       }
     }
     Thread.sleep(BEFORE.toMillis());
     gap.begin();
-    leader.kill();
+    killLeader.run();
     for (Thread writer : writers) {
       writer.join();
     }
     gap.acknowledged(); // so that writes that never came back count as well
-    leader.start().awaitReady();
     return gap.longestNanos.get() / 1e6;
   }
 

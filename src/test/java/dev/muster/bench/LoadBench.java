@@ -244,9 +244,12 @@ public final class LoadBench {
 
   private void failover(MusterCluster cluster) throws Exception {
     List<Double> gaps = new ArrayList<>();
-    Failover failover = new Failover(cluster, ITEMS);
     for (int i = 0; i < rounds; i++) {
-      gaps.add(failover.round());
+      MusterProcess leader = cluster.leader();
+      List<URI> followers =
+          cluster.uris().stream().filter(node -> !node.equals(leader.uri())).toList();
+      gaps.add(Failover.gapMillis(followers, ITEMS, leader::kill));
+      cluster.start();
     }
     print(
         "failover, kill -9 of the leader: no write acknowledged for %.0f ms (median of %d), %.0f ms"
