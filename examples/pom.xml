@@ -15,6 +15,7 @@
     <module>../clients</module>
     <module>cart</module>
     <module>catalog</module>
+    <module>storefront</module>
     <module>integration-test</module>
   </modules>
 

@@ -14,19 +14,23 @@ import java.nio.file.Path;
 final class Shop implements AutoCloseable {
   private final int serverPort;
   private final int cartPort;
+  private final int storefrontPort;
   private final Process script;
   private final StringBuilder output = new StringBuilder();
 
   /** Returns when all instances have registered. The script enforces the timeout. */
   Shop() throws IOException {
     try (ServerSocket server = freePort();
-        ServerSocket cart = freePort()) {
+        ServerSocket cart = freePort();
+        ServerSocket storefront = freePort()) {
       serverPort = server.getLocalPort();
       cartPort = cart.getLocalPort();
+      storefrontPort = storefront.getLocalPort();
     }
     ProcessBuilder builder = new ProcessBuilder("../start", "--no-build").redirectErrorStream(true);
     builder.environment().put("SERVER_PORT", Integer.toString(serverPort));
     builder.environment().put("CART_PORT", Integer.toString(cartPort));
+    builder.environment().put("STOREFRONT_PORT", Integer.toString(storefrontPort));
     builder.environment().put("MUSTER_REGISTRATION_DRAIN_TIMEOUT_SECONDS", "60");
     script = builder.start();
     BufferedReader lines = script.inputReader();
@@ -49,6 +53,10 @@ final class Shop implements AutoCloseable {
 
   RequestSpecification cart() {
     return at(cartPort);
+  }
+
+  RequestSpecification storefront() {
+    return at(storefrontPort);
   }
 
   /** Addresses a catalog instance by the port that it registered. */

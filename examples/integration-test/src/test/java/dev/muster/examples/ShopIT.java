@@ -48,6 +48,21 @@ class ShopIT {
   }
 
   @Test
+  void springBootLoadsItsConfigurationRegistersAndFindsTheCart() {
+    orderTea(4).statusCode(200);
+    shop.storefront()
+        .get("/")
+        .then()
+        .body("greeting", equalTo("Welcome to the tea shop"))
+        .body("currency", equalTo("EUR"))
+        .body("cart.lines.tea.quantity", equalTo(4));
+    shop.muster()
+        .get("/services/storefront/instances")
+        .then()
+        .body("instances.health", equalTo(List.of("passing")));
+  }
+
+  @Test
   void bothServicesGetTheSecret() {
     shop.muster().get("/configs?prefix=secrets/").then().body(containsString("\"secret\":true"));
     shop.catalog("catalog-1")
