@@ -37,8 +37,10 @@ import org.jgroups.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The policy that every protocol adapter must apply. Fixtures are set up through the REST API. */
@@ -235,6 +237,25 @@ class AdapterContractTest {
     assertBlocksWrites(protocol, Map.of("freezes", List.of(freeze)));
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"REST", "NACOS"})
+  void auditsPublishing(Protocol protocol) throws Exception {
+    client(protocol, "publish").write(ITEM, "v2");
+    String records = "/audit?who=" + name("publish");
+    Await.until(
+        "the write is audited", () -> !admin("GET", records, "").getList("records").isEmpty());
+    JsonPath page = admin("GET", records, "");
+    assertEquals(List.of("done"), page.getList("records.outcome"));
+    assertEquals(base.substring(1) + "/configs/" + ITEM, page.getString("records[0].subject"));
+  }
+
+  @Test
+  void storesNacosCipherItemsAsSecrets() throws Exception {
+    client(Protocol.NACOS, "publish").write("cipher-key.txt", "hunter2");
+    assertRejected(Reason.DENIED, () -> client(Protocol.REST, "read").read("cipher-key.txt"));
+    assertEquals("hunter2", client(Protocol.NACOS, "read", "reveal").read("cipher-key.txt"));
+  }
+
   private void assertBlocksWrites(Protocol protocol, Map<String, ?> rule) throws Exception {
     ProtocolClient client = client(protocol, "read", "write", "publish");
     boolean publishes = protocol.has(Capability.PUBLISH);
@@ -263,6 +284,35 @@ class AdapterContractTest {
     ProtocolClient client = clientOfTwoInstances(protocol);
     admin("PUT", base + "/services/cart/instances/i2/drain", "");
     assertEquals(Set.of("127.0.0.1"), client.route("cart"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void everyProtocolFindsAnInstanceOfAnyOtherUntilItLeaves(Registrar registrar) throws Exception {
+    // Keeps the service in existence.
+    admin(
+        "PUT", base + "/services/cart/instances/other", Map.of("address", "127.0.0.1", "port", 80));
+    String reader = token("read");
+    AutoCloseable registration = registrar.register(namespace, token("register"));
+    try (registration) {
+      awaitRoutes(reader, Set.of("127.0.0.1", Registrar.ADDRESS));
+    }
+    awaitRoutes(reader, Set.of("127.0.0.1"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void deniesAndAuditsRegistrationsWithoutPermission(Registrar registrar) throws Exception {
+    assertRejected(Reason.DENIED, () -> registrar.register(namespace, token("read")));
+    assertDenialsAudited("read", 1);
+  }
+
+  private void awaitRoutes(String token, Set<String> addresses) throws Exception {
+    for (Protocol protocol : routing().toList()) {
+      ProtocolClient client = connect(protocol, token, "app");
+      Await.until(
+          protocol + " routes to " + addresses, () -> client.route("cart").equals(addresses));
+    }
   }
 
   private ProtocolClient clientOfTwoInstances(Protocol protocol) throws Exception {

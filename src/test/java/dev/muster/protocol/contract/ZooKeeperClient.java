@@ -54,7 +54,7 @@ final class ZooKeeperClient implements ProtocolClient {
     Set<String> addresses = new HashSet<>();
     for (String id : client.getChildren(services + service, false)) {
       var instance = new JsonObject(describe(service, id));
-      if (instance.getBoolean("enabled")) {
+      if (instance.getBoolean("enabled", true)) {
         addresses.add(instance.getString("address"));
       }
     }
