@@ -296,42 +296,59 @@ public final class Discovery {
       @Nullable Session session,
       Registration registration) {
     Bytes data = StoredInstance.encode(registration);
+    var attributes =
+        registration.attributes(node, node.attributes(), state, clockMillis.getAsLong());
+    boolean sameAttributes = attributes.equals(node.attributes());
+    if (node.data().equals(data) && (!registration.setsStatus() || sameAttributes)) {
+      return confirmUnchanged(key, node, session);
+    }
     List<Guard> guards = new ArrayList<>();
     guards.add(new Guard.Created(key.path(), node.stat().createdRevision()));
     if (session != null) {
       guards.add(new Guard.SessionAlive(session.id()));
     }
-    List<Change> changes = List.of();
-    var attributes =
-        registration.attributes(node, node.attributes(), state, clockMillis.getAsLong());
-    boolean sameAttributes = attributes.equals(node.attributes());
-    if (node.data().equals(data) && (!registration.setsStatus() || sameAttributes)) {
-      // Even then the log is asked: what this node has read may be old.
-      guards.add(new Guard.Modified(key.path(), node.stat().modifiedRevision()));
-    } else {
-      guards.addAll(registration.guards(key, node, state));
-      guards.add(new Guard.AttributesVersion(key.path(), node.stat().attributesVersion()));
-      changes =
-          List.of(
-              sameAttributes
-                  ? new Change.SetData(key.path(), data)
-                  : new Change.Put(key.path(), data, attributes));
-    }
-    boolean unchanged = changes.isEmpty();
+    guards.addAll(registration.guards(key, node, state));
+    guards.add(new Guard.AttributesVersion(key.path(), node.stat().attributesVersion()));
+    Change change =
+        sameAttributes
+            ? new Change.SetData(key.path(), data)
+            : new Change.Put(key.path(), data, attributes);
     return ledger
-        .submit(new Command.Transact(guards, changes))
+        .submit(new Command.Transact(guards, List.of(change)))
         .thenApply(
             reply -> {
               if (!(reply instanceof Reply.Done done)) {
                 DiscoveryException.throwUnlessConflict((Reply.Refused) reply);
                 return null;
               }
-              if (session != null) {
-                heartbeats.heard(session.id());
-              }
-              long modified = unchanged ? node.stat().modifiedRevision() : done.revision();
-              return registered(key, false, session, modified, done.revision());
+              return renewed(key, session, done.revision(), done.revision());
             });
+  }
+
+  /**
+   * Completes an identical registration without writing to the Raft log. Yields null if a
+   * linearizable read shows that the instance has changed or expired, because this node may lag.
+   */
+  private CompletableFuture<@Nullable Registered> confirmUnchanged(
+      InstanceKey key, Node node, @Nullable Session session) {
+    long modified = node.stat().modifiedRevision();
+    return ledger
+        .confirmed()
+        .thenApply(
+            state -> {
+              Node current = state.tree().find(key.path());
+              return current != null && current.stat().modifiedRevision() == modified
+                  ? renewed(key, session, modified, state.revision())
+                  : null;
+            });
+  }
+
+  private Registered renewed(
+      InstanceKey key, @Nullable Session session, long modified, long revision) {
+    if (session != null) {
+      heartbeats.heard(session.id());
+    }
+    return registered(key, false, session, modified, revision);
   }
 
   /** Both commands are under way at once: a registration costs one round of the log. */

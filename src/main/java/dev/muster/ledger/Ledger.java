@@ -48,6 +48,14 @@ public interface Ledger {
   /** A state that holds everything acknowledged anywhere before this call: a linearizable read. */
   CompletableFuture<State> fresh();
 
+  /**
+   * Returns a linearizable state like {@link #fresh}, but writes nothing to the log while the
+   * cluster is healthy. The state's time may therefore be old.
+   */
+  default CompletableFuture<State> confirmed() {
+    return fresh();
+  }
+
   /** This node's state as soon as it has applied the revision; at once if it has. */
   CompletableFuture<State> at(long revision);
 

@@ -48,7 +48,10 @@ public interface Peers {
     AUDIT(21),
 
     /** Membership requests for the leader. */
-    MEMBERSHIP(28);
+    MEMBERSHIP(28),
+
+    /** Confirms the leader and its revision for a read without a log entry. */
+    READ_INDEX(29);
 
     private final int number;
 

@@ -66,6 +66,7 @@ public final class RaftLedger implements Ledger, AutoCloseable {
   private final MemberCapacities capacities;
   private final HeapAdmission admission;
   private final ClusterMembership membership;
+  private final ReadIndex readIndex;
 
   /** Who leads, and in which term. */
   private record Leadership(RaftListener.@Nullable Leader leader, long term) {}
@@ -164,6 +165,7 @@ public final class RaftLedger implements Ledger, AutoCloseable {
     this.capacities = new MemberCapacities(peers, capacityBytes);
     this.admission = new HeapAdmission(this, () -> capacities.smallestBytes(configuration()));
     this.membership = new ForwardingMembership(this, peers, stack::change);
+    this.readIndex = new ReadIndex(this, peers, stack::status, stack::standing);
     this.watchdog = new Watchdog(stack::progress, keepingEvidence);
     this.clocks = new ClockCheck(config.raftId(), () -> live.local().timeMillis());
   }
@@ -211,6 +213,11 @@ public final class RaftLedger implements Ledger, AutoCloseable {
   @Override
   public CompletableFuture<State> fresh() {
     return proposals.barrier().thenApply(passed -> live.local());
+  }
+
+  @Override
+  public CompletableFuture<State> confirmed() {
+    return readIndex.read().exceptionallyComposeAsync(unconfirmed -> fresh(), completions);
   }
 
   @Override

@@ -240,6 +240,11 @@ public final class Stack implements AutoCloseable {
     return raft.progress();
   }
 
+  /** See {@link GuardedRaft#standing}. */
+  CompletableFuture<Standing> standing() {
+    return raft.standing();
+  }
+
   /** See {@link GuardedRaft#requestSnapshot}. */
   public CompletableFuture<Long> requestSnapshot() {
     return raft.requestSnapshot();

@@ -110,6 +110,8 @@ class DiscoveryTest {
     assertEquals(first.modifiedRevision(), second.modifiedRevision());
     assertSame(before.tree(), state().tree());
     assertEquals(before.revision(), state().revision());
+    assertEquals(before.revision(), second.revision());
+    assertEquals(2, ledger.submitted().size(), "only the first registration submits commands");
     assertEquals(List.of(first.session()), heartbeats.heard());
   }
 
@@ -204,7 +206,8 @@ class DiscoveryTest {
   @Test
   void registersAnewWhenTheSessionDiesBetweenReadAndWrite() {
     Registered first = get(discovery.register(KEY, REGISTRATION));
-    ledger.beforeNextCommand(() -> end(first.session()));
+    ledger.lag();
+    end(first.session());
     Registered second = get(discovery.register(KEY, REGISTRATION));
 
     assertTrue(second.created());
@@ -235,7 +238,8 @@ class DiscoveryTest {
   @Test
   void aRepeatedRegistrationThatReadOldStateUndoesWhatAnotherChanged() {
     get(discovery.register(KEY, REGISTRATION));
-    ledger.beforeNextCommand(() -> get(other.register(KEY, CHANGED)));
+    ledger.lag();
+    get(other.register(KEY, CHANGED));
     get(discovery.register(KEY, REGISTRATION));
 
     assertTrue(

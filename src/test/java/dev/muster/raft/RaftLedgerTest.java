@@ -167,6 +167,17 @@ class RaftLedgerTest {
       RaftLedger reader = nodes.get("n" + (1 + (i + 1) % 3));
       get(writer.submit(put("/k", "value " + i)));
       assertEquals("value " + i, value(get(reader.fresh()), "/k"));
+      get(writer.submit(put("/k", "again " + i)));
+      assertEquals("again " + i, value(get(reader.confirmed()), "/k"));
+    }
+    for (RaftLedger node : nodes.values()) {
+      // On a busy machine, an attempt may time out and fall back on a barrier.
+      await(
+          "read without a log entry",
+          () -> {
+            long before = node.fresh().join().applied();
+            return node.confirmed().join().applied() == before;
+          });
     }
   }
 
@@ -182,6 +193,9 @@ class RaftLedgerTest {
           return leader.get() != null;
         });
     nodes.remove(leader.get()).close();
+    for (RaftLedger node : nodes.values()) {
+      assertEquals("before", value(get(node.confirmed()), "/k"));
+    }
     for (RaftLedger node : nodes.values()) {
       assertInstanceOf(Reply.Done.class, get(node.submit(put("/k", node.status().node()))));
     }

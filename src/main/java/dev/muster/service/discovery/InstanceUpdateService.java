@@ -66,7 +66,7 @@ public class InstanceUpdateService {
                             ErrorCode.CONTENTION, "The instance keeps changing. Try again."),
                     () ->
                         ledger
-                            .fresh()
+                            .confirmed()
                             .thenCompose(
                                 state -> attempt(key, decide.apply(find(state, key)), state))),
             revision -> Versioned.at(revision, key));

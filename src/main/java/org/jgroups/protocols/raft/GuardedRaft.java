@@ -4,6 +4,7 @@ import dev.muster.raft.Halt;
 import dev.muster.raft.RaftListener;
 import dev.muster.raft.RaftStatus;
 import dev.muster.raft.ReplicatedMachine;
+import dev.muster.raft.Standing;
 import dev.muster.raft.log.DurableLog;
 import dev.muster.raft.log.NoSpaceException;
 import dev.muster.raft.membership.Configuration;
@@ -174,6 +175,23 @@ public class GuardedRaft extends SingleThreadedRaft {
   /** What Raft's thread knew after its last round. Any thread, never blocks. */
   public RaftStatus status() {
     return reporter.status();
+  }
+
+  /** Returns this member's current standing. The future completes on the Raft thread. */
+  public CompletableFuture<Standing> standing() {
+    CompletableFuture<Standing> result = new CompletableFuture<>();
+    post(
+        () -> {
+          boolean upToDate = false;
+          if (impl instanceof GuardedLeader leader) {
+            leader.flush(); // Followers may already know of a commit that is not applied here.
+            upToDate = durableLog().termAt(commit_index) == currentTerm();
+          }
+          result.complete(
+              new Standing(
+                  currentTerm(), configurations.latest(), recovery.isAbstaining(), upToDate));
+        });
+    return result;
   }
 
   /**
