@@ -15,6 +15,7 @@ public final class Heap {
 
   public static final long WATCH_HISTORY_BYTES = BYTES / 16;
   public static final long PARSED_CACHE_BYTES = BYTES / 16;
+  public static final long DELIVERY_CACHE_BYTES = BYTES / 32;
   public static final long RESPONSE_CACHE_BYTES = BYTES / 64;
   public static final long EUREKA_REGISTRY_BYTES = BYTES / 32;
   public static final long REQUEST_BODY_BYTES = BYTES / 32;

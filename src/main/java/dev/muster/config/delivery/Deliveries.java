@@ -19,8 +19,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -71,12 +72,11 @@ public final class Deliveries {
               millis);
     }
 
-    /** The revision comes first, so that lines can be filtered without parsing. */
     private String line() {
       return revision + " " + millis + " " + result.text() + " " + client + " " + failure;
     }
 
-    private static DeliveryRecord of(String line) {
+    static DeliveryRecord parse(String line) {
       String[] parts = line.split(" ", 5);
       return new DeliveryRecord(
           parts[3],
@@ -112,39 +112,62 @@ public final class Deliveries {
 
   /** Returns an item's recent recipients, sorted by client name. */
   public static List<Recipient> recipients(State state, String namespace, String item) {
-    return fold(records(state, namespace, item, page -> true, line -> true));
+    return fold(
+        pages(state, namespace, item, 0).stream()
+            .flatMap(page -> page.records().stream())
+            .toList());
   }
 
   /** Returns the records of one revision, sorted by client name. */
   public static List<DeliveryRecord> of(State state, String namespace, String item, long revision) {
-    String start = revision + " ";
-    return fold(
-            records(
-                state,
-                namespace,
-                item,
-                page -> page.stat().createdRevision() > revision,
-                line -> line.startsWith(start)))
+    return latest(pages(state, namespace, item, revision), revision, ParsedPage::records);
+  }
+
+  /** Returns one client's record of a revision, without reading those of the others. */
+  static Optional<DeliveryRecord> find(
+      State state, String namespace, String item, long revision, String client) {
+    return latest(pages(state, namespace, item, revision), revision, page -> page.recordsOf(client))
         .stream()
-        .map(Recipient::last)
+        .findFirst();
+  }
+
+  /**
+   * Returns the failures of one revision that still stand, sorted by client name. Reads only the
+   * records of clients that have reported one.
+   */
+  public static List<DeliveryRecord> failures(
+      State state, String namespace, String item, long revision) {
+    List<ParsedPage> pages = pages(state, namespace, item, revision);
+    return latest(pages, revision, ParsedPage::failures).stream()
+        .flatMap(failed -> latest(pages, revision, page -> page.recordsOf(failed.client)).stream())
+        .filter(record -> record.result == Result.FAILED)
         .toList();
   }
 
-  private static List<DeliveryRecord> records(
-      State state, String namespace, String item, Predicate<Node> pages, Predicate<String> lines) {
+  /** Merges the selected records of a revision into one per client. */
+  private static List<DeliveryRecord> latest(
+      List<ParsedPage> pages, long revision, Function<ParsedPage, List<DeliveryRecord>> select) {
+    List<DeliveryRecord> records = new ArrayList<>();
+    pages.forEach(page -> records.addAll(select.apply(page)));
+    records.removeIf(record -> record.revision != revision);
+    return fold(records).stream().map(Recipient::last).toList();
+  }
+
+  /** Returns all nodes' pages about an item that were written after a revision. */
+  private static List<ParsedPage> pages(State state, String namespace, String item, long after) {
     Node about = state.tree().find(of(namespace, item));
     Node present = NamespaceNodes.find(state, namespace);
-    List<DeliveryRecord> words = new ArrayList<>();
+    List<ParsedPage> pages = new ArrayList<>();
     if (about != null && present != null) {
       for (Node node : about.children().values()) {
-        if (isOf(node, present)) {
-          node.children().values().stream()
-              .filter(pages)
-              .forEach(page -> words.addAll(read(page, lines)));
+        for (Node page : node.children().values()) {
+          if (isOf(node, present) && page.stat().createdRevision() > after) {
+            pages.add(ParsedPage.of(page));
+          }
         }
       }
     }
-    return words;
+    return pages;
   }
 
   /**
@@ -204,10 +227,6 @@ public final class Deliveries {
     StringBuilder text = new StringBuilder();
     words.forEach(record -> text.append(record.line()).append('\n'));
     return text.toString();
-  }
-
-  static List<DeliveryRecord> read(Node page, Predicate<String> lines) {
-    return page.data().utf8().lines().filter(lines).map(DeliveryRecord::of).toList();
   }
 
   /** Merges records into one recipient per client, sorted by name. */

@@ -36,6 +36,12 @@ import org.pcollections.TreePMap;
  * they are limited to their own fraction of the data budget.
  */
 final class DeliveryPages {
+  /** Shrinking reads all records of an item, so it frees enough for many more writes. */
+  private static final int SHRINK_BYTES = ConfigLimits.DELIVERIES_BYTES_MAX / 16;
+
+  /** Keeps the transaction within its size limit. */
+  private static final int REWRITTEN_BYTES_MAX = ConfigLimits.DELIVERIES_BYTES_MAX / 4;
+
   private DeliveryPages() {}
 
   /** Builds the write for an item's records. Rejected if the item is missing or the quota full. */
@@ -158,12 +164,12 @@ final class DeliveryPages {
 
   private static List<DeliveryRecord> records(Node pages, String name) {
     Node page = pages.child(name);
-    return page == null ? List.of() : Deliveries.read(page, line -> true);
+    return page == null ? List.of() : ParsedPage.of(page).records();
   }
 
   /**
-   * Compacts the page with the most obsolete records, retaining only failures and each client's
-   * last revision. If no record is obsolete, deletes the oldest page.
+   * Compacts the pages with the most obsolete records, retaining only failures and each client's
+   * last revision. If no record is obsolete, deletes the oldest pages.
    */
   private static List<Change> shrunk(Path path, Node pages, long nowMillis) {
     Map<String, List<DeliveryRecord>> byPage = new HashMap<>();
@@ -173,20 +179,43 @@ final class DeliveryPages {
         Deliveries.fold(byPage.values().stream().flatMap(List::stream).toList())) {
       last.put(each.client(), each.last().revision());
     }
-    String most = "";
-    List<DeliveryRecord> rest = List.of();
-    int spared = 0;
-    for (Map.Entry<String, List<DeliveryRecord>> page : byPage.entrySet()) {
-      List<DeliveryRecord> needed = needed(page.getValue(), last);
-      if (page.getValue().size() - needed.size() > spared) {
-        spared = page.getValue().size() - needed.size();
-        most = page.getKey();
-        rest = needed;
+    List<Compaction> compactions = new ArrayList<>();
+    byPage.forEach((name, all) -> compactions.add(new Compaction(name, all, needed(all, last))));
+    compactions.removeIf(compaction -> compaction.obsolete() == 0);
+    compactions.sort(Comparator.comparingInt(Compaction::obsolete).reversed());
+    List<Change> changes = new ArrayList<>();
+    long freed = 0;
+    long rewritten = 0;
+    for (Compaction each : compactions) {
+      if (freed < SHRINK_BYTES && rewritten < REWRITTEN_BYTES_MAX) {
+        changes.addAll(replaced(path, pages, List.of(each.name), each.rest, nowMillis));
+        freed += bytes(each.all) - bytes(each.rest);
+        rewritten += bytes(each.rest);
       }
     }
-    return spared == 0
-        ? List.of(new Change.Delete(path.child(pages.children().firstKey())))
-        : replaced(path, pages, List.of(most), rest, nowMillis);
+    return changes.isEmpty() ? withoutOldest(path, pages) : changes;
+  }
+
+  private record Compaction(String name, List<DeliveryRecord> all, List<DeliveryRecord> rest) {
+    int obsolete() {
+      return all.size() - rest.size();
+    }
+  }
+
+  private static int bytes(List<DeliveryRecord> records) {
+    return Bytes.utf8(Deliveries.page(records)).length();
+  }
+
+  private static List<Change> withoutOldest(Path path, Node pages) {
+    List<Change> changes = new ArrayList<>();
+    long freed = 0;
+    for (Map.Entry<String, Node> page : pages.children().entrySet()) {
+      if (freed < SHRINK_BYTES) {
+        changes.add(new Change.Delete(path.child(page.getKey())));
+        freed += page.getValue().subtreeBytes();
+      }
+    }
+    return changes;
   }
 
   private static List<DeliveryRecord> needed(List<DeliveryRecord> records, Map<String, Long> last) {

@@ -202,9 +202,7 @@ public final class DeliveryRecorder implements AutoCloseable {
         new DeliveryRecord(recipient.client, revision, Result.RECEIVED, "", now);
     note(
         recipient,
-        Deliveries.of(state, item.namespace, item.name, revision).stream()
-            .filter(word -> word.client().equals(recipient.client))
-            .findFirst()
+        Deliveries.find(state, item.namespace, item.name, revision, recipient.client)
             .map(word -> word.at(now))
             .orElse(received));
   }
@@ -215,9 +213,12 @@ public final class DeliveryRecorder implements AutoCloseable {
    * misses it.
    */
   public boolean isTurnOf(String client) {
+    return isTurnOf(client, clockMillis.getAsLong());
+  }
+
+  public static boolean isTurnOf(String client, long nowMillis) {
     long period = ConfigLimits.DELIVERIES_KEPT_MILLIS / 2;
-    return Math.floorMod(clockMillis.getAsLong() + client.hashCode() * 1_009L, period)
-        < TURN_MILLIS;
+    return Math.floorMod(nowMillis + client.hashCode() * 1_009L, period) < TURN_MILLIS;
   }
 
   /**

@@ -118,17 +118,16 @@ public final class RolloutProgress implements Duty {
       seenRevision = -1; // Continue on the next tick.
       return;
     }
-    var deliveries = Deliveries.of(state, namespace, rollout.item(), rollout.revision());
     String service = rollout.plan().service();
     var health = HealthGate.Assessment.UNGATED;
     if (!service.isEmpty()) {
+      var deliveries = Deliveries.of(state, namespace, rollout.item(), rollout.revision());
       health =
           HealthGate.assess(
               rollout, deliveries, registry.instances(state, namespace, service), now);
       dueMillis = Math.min(dueMillis, now + HEALTH_INTERVAL_MILLIS);
     }
-    var failures =
-        deliveries.stream().filter(record -> record.result() == Deliveries.Result.FAILED).toList();
+    var failures = Deliveries.failures(state, namespace, rollout.item(), rollout.revision());
     Integer next = rollout.next();
     Outcome.Refused forbidden =
         next == null ? null : ChangeRule.refusal(state, namespace, rollout.plan());

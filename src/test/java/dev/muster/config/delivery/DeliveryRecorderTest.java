@@ -27,6 +27,7 @@ import dev.muster.core.Limits;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.Reply;
+import dev.muster.core.State;
 import dev.muster.duty.NodeReaper;
 import dev.muster.duty.Tenure;
 import dev.muster.ledger.LocalLedger;
@@ -36,7 +37,9 @@ import dev.muster.selector.Selector;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
+import java.util.Random;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -212,6 +215,50 @@ class DeliveryRecorderTest {
     assertEquals(2_001, known.size());
     known.forEach(
         each -> assertEquals(each.client().equals("stuck") ? 1 : 40, each.last().revision()));
+  }
+
+  @Test
+  void lookupsByClientAgreeWithAFullScan() {
+    Random random = new Random(1);
+    for (int i = 0; i < 2_000; i++) {
+      DeliveryRecorder node = random.nextBoolean() ? one : two;
+      String client = "c-" + random.nextInt(150);
+      long revision = 7 + random.nextInt(3);
+      clockMillis += random.nextInt(2);
+      if (random.nextBoolean()) {
+        node.sent("n", "a/x", client, 1, revision);
+      } else {
+        node.said("n", "a/x", client, revision, random.nextInt(3) == 0 ? "reason " + i : null);
+      }
+      if (i % 20 == 19) {
+        pass();
+      }
+    }
+    State state = ledger.local();
+    var all = Deliveries.of(state, "n", "a/x", 8);
+    var failed = all.stream().filter(each -> each.result() == Deliveries.Result.FAILED).toList();
+
+    assertFalse(failed.isEmpty());
+    assertEquals(failed, Deliveries.failures(state, "n", "a/x", 8));
+    all.forEach(
+        each ->
+            assertEquals(Optional.of(each), Deliveries.find(state, "n", "a/x", 8, each.client())));
+    assertEquals(Optional.empty(), Deliveries.find(state, "n", "a/x", 8, "c-"));
+  }
+
+  @Test
+  void aFleetBeyondTheLimitLosesItsOldestRecords() {
+    String prefix = "c".repeat(100);
+    for (int client = 0; client < 25_000; client++) {
+      one.sent("n", "a/x", prefix + client, 0, 7);
+      if (client % 500 == 499) {
+        pass();
+        assertTrue(deliveriesBytes() < 1.1 * ConfigLimits.DELIVERIES_BYTES_MAX);
+      }
+    }
+    assertTrue(deliveriesBytes() > 0.9 * ConfigLimits.DELIVERIES_BYTES_MAX);
+    assertTrue(Deliveries.find(ledger.local(), "n", "a/x", 7, prefix + 0).isEmpty());
+    assertTrue(Deliveries.find(ledger.local(), "n", "a/x", 7, prefix + 24_999).isPresent());
   }
 
   /** Whoever may read could fill the cluster otherwise. */

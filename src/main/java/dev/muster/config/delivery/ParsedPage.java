@@ -1,0 +1,65 @@
+package dev.muster.config.delivery;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import dev.muster.config.delivery.Deliveries.DeliveryRecord;
+import dev.muster.config.delivery.Deliveries.Result;
+import dev.muster.core.Node;
+import dev.muster.memory.Heap;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * A page of delivery records, indexed by client. Pages never change, so each is parsed once, and
+ * looking up a client does not depend on how many others there are.
+ *
+ * @param records sorted by client, and otherwise in the order of the page
+ * @param failures those that report a failure
+ */
+record ParsedPage(List<DeliveryRecord> records, List<DeliveryRecord> failures) {
+  /** The heap that a parsed record needs in addition to its text. */
+  private static final int RECORD_OVERHEAD_BYTES = 80;
+
+  private static final LoadingCache<Node, ParsedPage> CACHE =
+      Caffeine.newBuilder()
+          .executor(Runnable::run)
+          .weakKeys()
+          .maximumWeight(Heap.DELIVERY_CACHE_BYTES)
+          .weigher(
+              (Node page, ParsedPage parsed) ->
+                  (int) page.subtreeBytes() + parsed.records.size() * RECORD_OVERHEAD_BYTES)
+          .build(ParsedPage::parse);
+
+  static ParsedPage of(Node page) {
+    return CACHE.get(page);
+  }
+
+  private static ParsedPage parse(Node page) {
+    List<DeliveryRecord> records =
+        page.data()
+            .utf8()
+            .lines()
+            .map(DeliveryRecord::parse)
+            .sorted(Comparator.comparing(DeliveryRecord::client))
+            .toList();
+    return new ParsedPage(
+        records, records.stream().filter(record -> record.result() == Result.FAILED).toList());
+  }
+
+  List<DeliveryRecord> recordsOf(String client) {
+    int from = 0;
+    int to = records.size();
+    while (from < to) {
+      int middle = (from + to) >>> 1;
+      if (records.get(middle).client().compareTo(client) < 0) {
+        from = middle + 1;
+      } else {
+        to = middle;
+      }
+    }
+    while (to < records.size() && records.get(to).client().equals(client)) {
+      to++;
+    }
+    return records.subList(from, to);
+  }
+}
