@@ -10,10 +10,10 @@ import dev.muster.core.Tree;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /** Reads what {@link SnapshotWriter} wrote, and finds again what follows from the tree. */
@@ -29,9 +29,10 @@ final class SnapshotReader {
   private final Wire<Session> session;
   private Input in;
 
-  private final List<String> names = new ArrayList<>();
   private final TreeSet<Path> perishable = new TreeSet<>();
-  private final TreeMap<Long, TreeSet<Path>> owned = new TreeMap<>();
+
+  /** The previous node's attributes. Siblings often have equal ones, and then share them. */
+  private PSortedMap<String, String> attributes = TreePMap.empty();
 
   SnapshotReader(BlockInput blocks, int format, String writer) throws IOException {
     this.session = format == 1 ? SnapshotWire.SESSION_1 : SnapshotWire.SESSION;
@@ -42,9 +43,9 @@ final class SnapshotReader {
 
   State read() throws IOException {
     SnapshotWire.Head head = SnapshotWire.HEAD.read(in);
-    PSortedMap<Long, Session> sessions = sessions();
+    SessionTable sessions = sessions();
     PSortedMap<String, Proposer> proposers = proposers();
-    Node root = node(SnapshotWire.LEAF.read(item()));
+    Node root = node(null, SnapshotWire.LEAF.read(item()), sessions);
     in.end();
     in = blocks.next(writer);
     in.end();
@@ -53,20 +54,23 @@ final class SnapshotReader {
         head.revision(),
         head.timeMillis(),
         new Tree(root, TreePSet.fromSortedSet(perishable)),
-        owning(sessions),
+        sessions.toMap(),
         proposers,
         head.settings(),
         head.chain());
   }
 
-  private PSortedMap<Long, Session> sessions() throws IOException {
+  private SessionTable sessions() throws IOException {
     long count = in.varint();
-    SortedRun<Long, Session> run = run(count);
-    for (long i = 0; i < count; i++) {
+    List<Session> sessions = new ArrayList<>(capacity(count));
+    for (int i = 0; i < count; i++) {
       Session next = session.read(item());
-      add(run, next.id(), next);
+      if (i > 0 && sessions.get(i - 1).id() >= next.id()) {
+        throw outOfOrder(next.id());
+      }
+      sessions.add(next);
     }
-    return run.toMap();
+    return new SessionTable(sessions);
   }
 
   private PSortedMap<String, Proposer> proposers() throws IOException {
@@ -79,41 +83,29 @@ final class SnapshotReader {
     return run.toMap();
   }
 
-  /** The node with all below it, which follows; {@link #names} leads to it. */
-  private Node node(SnapshotWire.Leaf leaf) throws IOException {
+  /** Reads a node's descendants and returns the node. The root has no parent. */
+  private Node node(@Nullable Path parent, SnapshotWire.Leaf leaf, SessionTable sessions)
+      throws IOException {
+    if (!leaf.attributes().equals(attributes)) {
+      attributes = leaf.attributes();
+    }
+    PSortedMap<String, String> shared = attributes;
+    Path path = parent == null ? Path.ROOT : parent.trustedChild(leaf.name());
     Life life = leaf.stat().life();
     if (life.isPerishable()) {
-      perishable.add(path());
-    } else if (life instanceof Life.Ephemeral ephemeral) {
-      owned.computeIfAbsent(ephemeral.session(), id -> new TreeSet<>()).add(path());
+      perishable.add(path);
+    } else if (life instanceof Life.Ephemeral owner && !sessions.own(owner.session(), path)) {
+      throw in.damaged(path + " belongs to a session that does not exist");
     }
     SortedRun<String, Node> children = run(leaf.children());
-    if (names.size() >= DEPTH_MAX) {
+    if (path.depth() >= DEPTH_MAX) {
       throw in.damaged("the tree is deeper than " + DEPTH_MAX);
     }
     for (int i = 0; i < leaf.children(); i++) {
       SnapshotWire.Leaf child = SnapshotWire.LEAF.read(item());
-      names.add(child.name());
-      add(children, child.name(), node(child));
-      names.remove(names.size() - 1);
+      add(children, child.name(), node(path, child, sessions));
     }
-    return Node.assemble(leaf.data(), leaf.attributes(), leaf.stat(), children.toMap());
-  }
-
-  private Path path() {
-    return names.isEmpty() ? Path.ROOT : Path.trusted("/" + String.join("/", names));
-  }
-
-  private PSortedMap<Long, Session> owning(PSortedMap<Long, Session> sessions) {
-    PSortedMap<Long, Session> result = sessions;
-    for (Map.Entry<Long, TreeSet<Path>> owner : owned.entrySet()) {
-      Session owning = sessions.get(owner.getKey());
-      if (owning == null) {
-        throw in.damaged(owner.getValue().first() + " belongs to a session that does not exist");
-      }
-      result = result.plus(owning.id(), owning.owningAll(TreePSet.fromSortedSet(owner.getValue())));
-    }
-    return result;
+    return Node.assemble(leaf.data(), shared, leaf.stat(), children.toMap());
   }
 
   /** Where the next item starts: an item never crosses the end of a block. */
@@ -125,15 +117,23 @@ final class SnapshotReader {
   }
 
   private <K extends Comparable<K>, V> SortedRun<K, V> run(long count) {
+    return SortedRun.start(capacity(count));
+  }
+
+  private int capacity(long count) {
     if (count < 0) {
       throw in.damaged("negative count " + count);
     }
-    return SortedRun.start((int) Math.min(count, CAPACITY_MAX));
+    return (int) Math.min(count, CAPACITY_MAX);
   }
 
   private <K extends Comparable<K>, V> void add(SortedRun<K, V> run, K key, V value) {
     if (!run.add(key, value)) {
-      throw in.damaged("'" + key + "' is out of order");
+      throw outOfOrder(key);
     }
+  }
+
+  private UnreadableException outOfOrder(Object key) {
+    return in.damaged("'" + key + "' is out of order");
   }
 }

@@ -1,7 +1,6 @@
 package dev.muster.core;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
@@ -66,7 +65,7 @@ public final class Path implements Comparable<Path> {
       segments.add(end == text.length() ? segment : checkNotEmpty(segment)); // see beginning
       start = end + 1;
     }
-    return new Path(text, Collections.unmodifiableList(segments));
+    return new Path(text, List.copyOf(segments));
   }
 
   /** The path of a node under this one; {@code name} is a single segment. */
@@ -85,16 +84,14 @@ public final class Path implements Comparable<Path> {
   }
 
   /** The same of a name that is in the tree, or of one made of it; see {@link #trusted}. */
-  Path trustedChild(String name) {
+  public Path trustedChild(String name) {
     return append(name);
   }
 
   private Path append(String segment) {
-    List<String> longer = new ArrayList<>(segments.size() + 1);
-    longer.addAll(segments);
-    longer.add(segment);
-    return new Path(
-        isRoot() ? "/" + segment : text + "/" + segment, Collections.unmodifiableList(longer));
+    String[] longer = segments.toArray(new String[depth() + 1]);
+    longer[depth()] = segment;
+    return new Path(isRoot() ? "/" + segment : text + "/" + segment, List.of(longer));
   }
 
   /** Several segments below this path, as in {@code resolve("a/b")}. */

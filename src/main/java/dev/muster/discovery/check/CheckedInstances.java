@@ -103,21 +103,18 @@ final class CheckedInstances implements AutoCloseable {
     Set<InstanceKey> gone = new HashSet<>(byKey.keySet());
     Node services = state.tree().find(InstanceKey.SERVICES);
     if (services != null) {
-      services
-          .children()
-          .forEach(
-              (namespace, inside) ->
-                  inside
-                      .children()
-                      .forEach(
-                          (service, node) ->
-                              InstanceKey.instances(node)
-                                  .forEach(
-                                      (id, instance) -> {
-                                        InstanceKey key = new InstanceKey(namespace, service, id);
-                                        set(key, instance);
-                                        gone.remove(key);
-                                      })));
+      for (var namespace : services.children().entrySet()) {
+        for (var service : namespace.getValue().children().entrySet()) {
+          for (var instance : InstanceKey.instances(service.getValue()).entrySet()) {
+            // Validating a key costs more than this test, and most instances have no checks.
+            if (StoredChecks.mayHave(instance.getValue().data())) {
+              var key = new InstanceKey(namespace.getKey(), service.getKey(), instance.getKey());
+              set(key, instance.getValue());
+              gone.remove(key);
+            }
+          }
+        }
+      }
     }
     gone.forEach(key -> set(key, null));
   }

@@ -18,11 +18,12 @@ import org.jspecify.annotations.Nullable;
  * This member's own snapshots. The picture is taken on Raft's thread, which is a reference; it is
  * written beside it; the log is compacted on Raft's thread afterwards (faults 3 and 11).
  *
- * <p>One is due when the log has grown by a limit since the last one: the configured one, or twice
- * the last snapshot if that is more, so that a large state is not written over and over. All
- * members' logs grow alike, so their <em>first</em> limit is spread by their place among the
- * members (1/3 and 2/3 more for the second and third of three); from then on they go at the same
- * pace and stay apart, without a word between them. Raft's thread only.
+ * <p>One is due when the log has grown by a limit since the last one: the configured one, or half
+ * the last snapshot if that is more. That avoids rewriting a large state constantly, yet bounds a
+ * restart, where a byte of log takes several times as long as a byte of snapshot. All members' logs
+ * grow alike, so their <em>first</em> limit is spread by their place among the members (1/3 and 2/3
+ * more for the second and third of three); from then on they go at the same pace and stay apart,
+ * without a word between them. Raft's thread only.
  */
 @NullMarked
 final class Snapshots {
@@ -64,7 +65,7 @@ final class Snapshots {
 
   private long limit() {
     long last = raft.durableLog().snapshot().map(SnapshotFile::size).orElse(0L);
-    long limit = Math.max(limitBytes, 2 * last);
+    long limit = Math.max(limitBytes, last / 2);
     return spreading ? limit + (long) (limit * spread) : limit;
   }
 
