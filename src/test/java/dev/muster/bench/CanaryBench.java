@@ -6,10 +6,12 @@ import dev.muster.cluster.MusterClient;
 import dev.muster.cluster.MusterCluster;
 import dev.muster.config.delivery.DeliveryRecorder;
 import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -26,8 +28,10 @@ import java.util.stream.IntStream;
  */
 public final class CanaryBench {
   private static final String NAMESPACE = "/api/v1/namespaces/bench";
+  private static final String CLIENT = "Muster-Client";
   private static final int CLIENTS_PER_SIZE = 10_000;
   private static final int WARM_UP_FLEET = 1_000;
+  private static final int WARM_UP_RUNS = 3;
   private static final Duration IDLE_FOR = Duration.ofMillis(600);
   private static final Duration IDLE_CPU = Duration.ofMillis(60);
 
@@ -36,12 +40,6 @@ public final class CanaryBench {
   private final Load load;
   private final URI node;
   private int items;
-
-  /** The server's CPU time in each phase. */
-  private long renewNanos;
-
-  private long deliverNanos;
-  private long reportNanos;
 
   private CanaryBench(MusterCluster cluster, Load load) {
     this.cluster = cluster;
@@ -57,7 +55,9 @@ public final class CanaryBench {
       cluster.jvm(System.getProperty("bench.jvm", "-Xmx2g").split(" +")).start();
       var bench = new CanaryBench(cluster, load);
       bench.admin.putJson(bench.node, NAMESPACE, Map.of()).expect(201);
-      bench.measure(WARM_UP_FLEET);
+      for (int i = 0; i < WARM_UP_RUNS; i++) {
+        bench.measure(WARM_UP_FLEET);
+      }
       print("server CPU per client, in microseconds%nclients    renew  deliver   report    total");
       for (String size : arguments.length > 0 ? arguments : "1000 2500 10000".split(" ")) {
         print("%s", bench.measure(Integer.parseInt(size)));
@@ -65,68 +65,43 @@ public final class CanaryBench {
     }
   }
 
-  /** Runs as many fleets of one size as make up the total, each with its own item. */
+  /** Runs as many fleets of one size as make up the total, side by side. */
   private String measure(int size) throws Exception {
-    int fleets = Math.max(1, CLIENTS_PER_SIZE / size);
-    List<Connection> connections = load.connect(List.of(node), fleets * size);
-    renewNanos = deliverNanos = reportNanos = 0;
-    for (int i = 0; i < fleets; i++) {
-      runCanary("item-" + items++, connections.subList(i * size, (i + 1) * size));
+    List<Fleet> fleets = new ArrayList<>();
+    for (int i = 0; i < Math.max(1, CLIENTS_PER_SIZE / size); i++) {
+      fleets.add(new Fleet(size));
     }
-    load.close(connections);
-    double divisor = 1e3 * connections.size();
+    all(fleets, fleet -> fleet.report(fleet.published)).join();
+
+    long start = cpuNanosOnceIdle();
+    all(fleets, fleet -> fleet.poll(0, 304)).join();
+    long renewed = cpuNanosOnceIdle();
+    CompletableFuture<Void> polls = all(fleets, fleet -> fleet.poll(60, 200));
+    cpuNanosOnceIdle();
+    for (Fleet fleet : fleets) {
+      fleet.startCanary();
+    }
+    polls.join();
+    long delivered = cpuNanosOnceIdle();
+    all(fleets, fleet -> fleet.report(fleet.canary)).join();
+    long reported = cpuNanosOnceIdle();
+
+    for (Fleet fleet : fleets) {
+      fleet.verifyAndClose();
+    }
+    double divisor = 1e3 * fleets.size() * size;
     return "%7d %8.0f %8.0f %8.0f %8.0f"
         .formatted(
             size,
-            renewNanos / divisor,
-            deliverNanos / divisor,
-            reportNanos / divisor,
-            (renewNanos + deliverNanos + reportNanos) / divisor);
+            (renewed - start) / divisor,
+            (delivered - renewed) / divisor,
+            (reported - delivered) / divisor,
+            (reported - start) / divisor);
   }
 
-  private void runCanary(String item, List<Connection> connections) throws Exception {
-    String config = NAMESPACE + "/configs/" + item;
-    String rollout = NAMESPACE + "/rollouts/" + item;
-    String etag = admin.put(node, config, "old", "Content-Type", "text/plain").expect(201).etag();
-    Fleet fleet = new Fleet(connections, namesDueForRenewal(connections.size()));
-    fleet.send(report(item, etag.replace("\"", ""))).join();
-
-    long start = cpuNanosOnceIdle();
-    CompletableFuture<Void> polls =
-        fleet.send(
-            client ->
-                Connection.encode(
-                    "GET",
-                    node,
-                    config,
-                    null,
-                    "Muster-Client",
-                    client,
-                    "If-None-Match",
-                    etag,
-                    "Prefer",
-                    "wait=60"));
-    long renewed = cpuNanosOnceIdle();
-    admin.put(node, rollout + "?percent=100", "new", "Content-Type", "text/plain").expect(201);
-    polls.join();
-    long delivered = cpuNanosOnceIdle();
-    fleet
-        .send(report(item, admin.get(node, rollout).json().at("/rollout/revision").asText()))
-        .join();
-    long reported = cpuNanosOnceIdle();
-
-    int applied = admin.get(node, rollout).expect(200).json().path("applied").asInt();
-    if (applied != connections.size()) {
-      throw new IllegalStateException(applied + " of " + connections.size() + " clients applied");
-    }
-    renewNanos += renewed - start;
-    deliverNanos += delivered - renewed;
-    reportNanos += reported - delivered;
-  }
-
-  private Function<String, Buffer> report(String item, String revision) {
-    String path = NAMESPACE + "/reports/" + item + "?revision=" + revision;
-    return client -> Connection.encode("PUT", node, path, "", "Muster-Client", client);
+  private static CompletableFuture<Void> all(
+      List<Fleet> fleets, Function<Fleet, CompletableFuture<Void>> action) {
+    return CompletableFuture.allOf(fleets.stream().map(action).toArray(CompletableFuture[]::new));
   }
 
   /** Clients renew their records twice a day. Returns names that will for the next minute. */
@@ -145,7 +120,7 @@ public final class CanaryBench {
   /** Waits until the server has finished its background work too. */
   private long cpuNanosOnceIdle() throws InterruptedException {
     long now = Jvm.cpuNanos(Measured.handles(cluster));
-    for (int i = 0; i < 200; i++) {
+    for (int i = 0; i < 500; i++) {
       long before = now;
       Thread.sleep(IDLE_FOR.toMillis());
       now = Jvm.cpuNanos(Measured.handles(cluster));
@@ -156,23 +131,67 @@ public final class CanaryBench {
     throw new IllegalStateException("The server did not become idle.");
   }
 
-  /** Named clients with one connection each. */
+  /** Named clients that watch one item, with one connection each. */
   private final class Fleet {
+    private final String item = "item-" + items++;
+    private final String config = NAMESPACE + "/configs/" + item;
+    private final String rollout = NAMESPACE + "/rollouts/" + item;
     private final List<Connection> connections;
     private final List<String> names;
+    private final long published;
+    private long canary;
 
-    Fleet(List<Connection> connections, List<String> names) {
-      this.connections = connections;
-      this.names = names;
+    Fleet(int size) throws Exception {
+      connections = load.connect(List.of(node), size);
+      names = namesDueForRenewal(size);
+      String etag = admin.put(node, config, "old", "Content-Type", "text/plain").expect(201).etag();
+      published = Long.parseLong(etag.replace("\"", ""));
     }
 
-    /** Sends one request per client. Completes when all have succeeded. */
-    CompletableFuture<Void> send(Function<String, Buffer> request) {
+    void startCanary() throws IOException {
+      admin.put(node, rollout + "?percent=100", "new", "Content-Type", "text/plain").expect(201);
+      canary = admin.get(node, rollout).expect(200).json().at("/rollout/revision").asLong();
+    }
+
+    CompletableFuture<Void> poll(int waitSeconds, int expected) {
+      String etag = "\"" + published + "\"";
+      String wait = "wait=" + waitSeconds;
+      return send(
+          expected,
+          client ->
+              Connection.encode(
+                  "GET",
+                  node,
+                  config,
+                  null,
+                  CLIENT,
+                  client,
+                  "If-None-Match",
+                  etag,
+                  "Prefer",
+                  wait));
+    }
+
+    CompletableFuture<Void> report(long revision) {
+      String path = NAMESPACE + "/reports/" + item + "?revision=" + revision;
+      return send(200, client -> Connection.encode("PUT", node, path, "", CLIENT, client));
+    }
+
+    void verifyAndClose() throws IOException {
+      int applied = admin.get(node, rollout).expect(200).json().path("applied").asInt();
+      if (applied != names.size()) {
+        throw new IllegalStateException(applied + " of " + names.size() + " clients applied");
+      }
+      load.close(connections);
+    }
+
+    /** Sends one request per client. Completes when all have received the expected status. */
+    private CompletableFuture<Void> send(int expected, Function<String, Buffer> request) {
       CompletableFuture<Void> done = new CompletableFuture<>();
       AtomicInteger left = new AtomicInteger(names.size());
       IntConsumer count =
           status -> {
-            if (status / 100 != 2) {
+            if (status != expected) {
               done.completeExceptionally(new IllegalStateException("Status " + status));
             } else if (left.decrementAndGet() == 0) {
               done.complete(null);
