@@ -31,6 +31,7 @@ record HttpCluster(
       """
       disable_update_check = true
       limits { http_max_conns_per_client = 1000 }
+      performance { raft_multiplier = 1 }
       ports { http = %d, server = %d, serf_lan = %d, serf_wan = -1, dns = -1 }
       """;
 
