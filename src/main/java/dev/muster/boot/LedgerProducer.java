@@ -30,6 +30,7 @@ import dev.muster.raft.RaftConfig;
 import dev.muster.raft.RaftLedger;
 import dev.muster.raft.log.LogOptions;
 import dev.muster.service.config.rollout.RegisteredInstances;
+import dev.muster.service.kv.SessionReaper;
 import dev.muster.service.znode.EnsembleConfig;
 import dev.muster.service.znode.ZnodeSessions;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -81,6 +82,7 @@ class LedgerProducer {
                   leases, // before what tells it of sessions
                   expiry,
                   new Successions(ledger),
+                  new SessionReaper(ledger),
                   new EnsembleConfig(ledger, () -> ledger.status().members()),
                   new CriticalReaper(ledger, System::currentTimeMillis),
                   new NodeReaper(

@@ -5,6 +5,7 @@ import dev.muster.core.Reply;
 import dev.muster.core.State;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -49,23 +50,35 @@ public final class Steps {
    * @param decide called at least once, on any thread; throws to reject the write
    */
   public <T> CompletableFuture<T> run(Path place, Function<State, Step<T>> decide) {
+    return run(place, Runnable::run, decide);
+  }
+
+  /** Like {@link #run(Path, Function)}, for a decision that may block and runs on the executor. */
+  public <T> CompletableFuture<T> run(
+      Path place, Executor executor, Function<State, Step<T>> decide) {
     long queuedNanos = outage.now();
     Supplier<CompletableFuture<T>> write =
         () ->
             RetryLoop.run(
-                ATTEMPTS_MAX, () -> new ContentionException(ATTEMPTS_MAX), () -> attempt(decide));
+                ATTEMPTS_MAX,
+                () -> new ContentionException(ATTEMPTS_MAX),
+                () -> attempt(executor, decide));
     return turns.run(place, () -> outage.unlessOver(queuedNanos, write));
   }
 
-  private <T> CompletableFuture<@Nullable T> attempt(Function<State, Step<T>> decide) {
+  private <T> CompletableFuture<@Nullable T> attempt(
+      Executor executor, Function<State, Step<T>> decide) {
     Function<State, CompletableFuture<Step<T>>> catching =
-        state -> {
-          try {
-            return CompletableFuture.completedFuture(decide.apply(state));
-          } catch (RuntimeException error) {
-            return CompletableFuture.completedFuture(new Step.Fail<>(error));
-          }
-        };
+        state ->
+            CompletableFuture.supplyAsync(
+                () -> {
+                  try {
+                    return decide.apply(state);
+                  } catch (RuntimeException error) {
+                    return new Step.Fail<>(error);
+                  }
+                },
+                executor);
     return RetryLoop.decide(ledger, catching, Step.Submit.class::isInstance)
         .thenCompose(
             step -> {

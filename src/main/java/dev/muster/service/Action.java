@@ -91,6 +91,7 @@ public enum Action {
   QUEUE_CREATE("queue.create", Verb.LOCK, Audit.DENIALS),
   QUEUE_PUT("queue.put", Verb.LOCK, Audit.DENIALS),
   QUEUE_DELETE("queue.delete", Verb.LOCK, Audit.DENIALS),
+  EVENT_FIRE("event.fire", Verb.WRITE, Audit.ALWAYS),
 
   // The tree
   NODE_PUT("node.put", Verb.WRITE, Audit.ALWAYS),

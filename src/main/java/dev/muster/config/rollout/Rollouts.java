@@ -354,9 +354,29 @@ public class Rollouts {
         (state, rollout) ->
             new Writes.Decision.Submit(
                 new Command.Transact(
-                    List.of(unchanged(namespace, item, rollout)),
-                    List.of(new Change.DeleteSubtree(of(namespace, item)))),
+                    List.of(unchanged(namespace, item, rollout)), abort(state, namespace, item)),
                 Preconditions::deleted));
+  }
+
+  private static List<Change> abort(State state, String namespace, String item) {
+    Change end = new Change.DeleteSubtree(of(namespace, item));
+    Path history = Releases.of(namespace, item);
+    return state.tree().find(history) == null
+        ? List.of(end)
+        : List.of(end, new Change.SetData(history, Bytes.EMPTY));
+  }
+
+  /**
+   * Returns the revision that last changed or aborted a rollout of the item, or 0. Together with
+   * the item's own revision it never decreases, because an abort touches the item's history node.
+   */
+  public static long lastChanged(State state, String namespace, String item) {
+    Rollout rollout = find(state, namespace, item);
+    if (rollout != null) {
+      return rollout.node().stat().subtreeRevision();
+    }
+    Node history = state.tree().find(Releases.of(namespace, item));
+    return history == null ? 0 : history.stat().modifiedRevision();
   }
 
   private CompletableFuture<Outcome> change(

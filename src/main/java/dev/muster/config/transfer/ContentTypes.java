@@ -7,11 +7,11 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
 /** Content types of files that come without one. */
-final class ContentTypes {
+public final class ContentTypes {
   private ContentTypes() {}
 
   /** As the name says; else text if it is UTF-8 without zeros. */
-  static String of(String name, byte[] content) {
+  public static String of(String name, byte[] content) {
     return Content.inferType(name).orElseGet(() -> ofContent(content).contentType());
   }
 

@@ -45,7 +45,11 @@ abstract class HttpProtocolClient implements ProtocolClient {
     var poll = Http.getLater(root() + path, headers(extraHeaders));
     Http.await("the poll waits", () -> waiting.count() == 1);
     return poll.thenApply(
-        response -> response.statusCode() != 401 && checked(response).statusCode() == 200);
+        response -> !isUnauthenticated(response) && checked(response).statusCode() == 200);
+  }
+
+  boolean isUnauthenticated(HttpResponse<String> response) {
+    return response.statusCode() == 401;
   }
 
   HttpResponse<String> get(String path) {

@@ -9,7 +9,7 @@ enum Protocol {
   APOLLO,
   REST,
   TREE,
-  CONSUL_CATALOG,
+  CONSUL,
   EUREKA,
   NACOS,
   ZOOKEEPER,
@@ -33,8 +33,7 @@ enum Protocol {
           EnumSet.of(
                   Capability.CONFIG, Capability.REVEAL, Capability.ROLLOUTS, Capability.RATE_LIMIT)
               .contains(capability);
-      case REST, NACOS -> true;
-      case CONSUL_CATALOG -> capability == Capability.ROUTING;
+      case REST, CONSUL, NACOS -> true;
       case TREE -> capability == Capability.CONFIG || capability == Capability.RATE_LIMIT;
       case ZOOKEEPER -> capability == Capability.CONFIG || capability == Capability.ROUTING;
       case DNS, EUREKA -> capability == Capability.ROUTING;
@@ -47,7 +46,7 @@ enum Protocol {
       case APOLLO -> new ApolloClient(login);
       case REST -> new RestClient(login);
       case NACOS -> new NacosClient(login);
-      case CONSUL_CATALOG -> new ConsulCatalogClient(login);
+      case CONSUL -> new ConsulClient(login);
       case TREE -> new TreeClient(login);
       case EUREKA -> new EurekaClient(login);
       case ZOOKEEPER -> new ZooKeeperClient(login);

@@ -128,7 +128,7 @@ public final class ServiceEntry {
     return view.stat();
   }
 
-  List<String> tags() {
+  public List<String> tags() {
     JsonNode stored = extras.json(Extras.Key.TAGS);
     return stored.isEmpty()
         ? List.copyOf(instance.tags())

@@ -1,0 +1,135 @@
+package dev.muster.protocol.consul.kv;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.core.Bytes;
+import dev.muster.format.FormatException;
+import dev.muster.format.schema.Patterns;
+import dev.muster.protocol.consul.ConsulJson;
+import dev.muster.protocol.consul.ConsulQuery;
+import dev.muster.protocol.consul.ConsulRoutes;
+import dev.muster.protocol.consul.catalog.Documents;
+import dev.muster.protocol.consul.catalog.ServiceEntry;
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.protocol.http.adapter.Routes;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.discovery.AgentService;
+import dev.muster.service.kv.EventService;
+import dev.muster.service.kv.EventService.Message;
+import dev.muster.service.kv.EventService.UserEvent;
+import dev.muster.service.kv.KvLimits;
+import dev.muster.service.watch.ReadOptions;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The endpoints under {@code /v1/event}. Filters are matched against the client that lists. */
+@Singleton
+class EventRoutes implements ConsulRoutes {
+  private final EventService events;
+  private final AgentService agents;
+
+  EventRoutes(EventService events, AgentService agents) {
+    this.events = events;
+    this.agents = agents;
+  }
+
+  @Override
+  public void addTo(Routes routes) {
+    routes
+        .put("event/fire/{*name}", Action.EVENT_FIRE, this::fire)
+        .get("event/list", Action.READ, this::list);
+  }
+
+  private Uni<HttpResult> fire(Exchange exchange) {
+    String name = exchange.path("name");
+    if (name.isEmpty()) {
+      throw new ServiceException(ErrorCode.INVALID_NAME, "Missing name");
+    }
+    String node = pattern(exchange, "node");
+    String service = pattern(exchange, "service");
+    String tag = pattern(exchange, "tag");
+    if (service.isEmpty() && !tag.isEmpty()) {
+      throw ServiceException.invalidParameter("tag", "requires 'service'");
+    }
+    return exchange
+        .body(KvLimits.EVENT_BYTES_MAX)
+        .map(payload -> new Message(name, Bytes.wrap(payload), node, service, tag))
+        .flatMap(message -> events.fire(exchange.call(), exchange.namespace(), message))
+        .map(fired -> ConsulJson.ok(json(fired.get())));
+  }
+
+  private static String pattern(Exchange exchange, String parameter) {
+    String pattern = exchange.parameter(parameter, "");
+    try {
+      Patterns.compile(pattern);
+      return pattern;
+    } catch (FormatException malformed) {
+      throw ServiceException.invalidParameter(parameter, "is invalid: " + malformed.getMessage());
+    }
+  }
+
+  private Uni<HttpResult> list(Exchange exchange) {
+    ConsulQuery query = ConsulQuery.of(exchange);
+    String name = exchange.parameter("name", "");
+    String node = exchange.call().caller().address();
+    return servicesOn(exchange, node)
+        .flatMap(
+            services -> {
+              Predicate<Message> filter =
+                  message ->
+                      (name.isEmpty() || name.equals(message.name()))
+                          && isAddressedTo(message, node, services);
+              return query.run(
+                  options -> events.list(exchange.call(), exchange.namespace(), filter, options),
+                  found -> ConsulJson.ok(found.stream().map(EventRoutes::json).toList()));
+            });
+  }
+
+  private Uni<List<ServiceEntry>> servicesOn(Exchange exchange, String node) {
+    if (!exchange.call().may(null, Addresses.services(exchange.namespace()))) {
+      return Uni.createFrom().item(List.of());
+    }
+    return agents
+        .locate(
+            exchange.call(),
+            exchange.namespace(),
+            ReadOptions.LOCAL,
+            view -> ServiceEntry.registeredOn(view, node, null).toList())
+        .map(Versioned::get);
+  }
+
+  private static boolean isAddressedTo(Message message, String node, List<ServiceEntry> services) {
+    String tag = message.tagFilter();
+    return matches(message.nodeFilter(), node)
+        && (message.serviceFilter().isEmpty()
+            || services.stream()
+                .filter(service -> matches(message.serviceFilter(), service.name()))
+                .anyMatch(
+                    service ->
+                        tag.isEmpty()
+                            || service.tags().stream().anyMatch(each -> matches(tag, each))));
+  }
+
+  private static boolean matches(String pattern, String text) {
+    return pattern.isEmpty() || Patterns.compile(pattern).matches(text);
+  }
+
+  private static ObjectNode json(UserEvent event) {
+    Message message = event.message();
+    return Documents.object()
+        .put("ID", event.id().toString())
+        .put("Name", message.name())
+        .put("Payload", KvJson.base64(message.payload()))
+        .put("NodeFilter", message.nodeFilter())
+        .put("ServiceFilter", message.serviceFilter())
+        .put("TagFilter", message.tagFilter())
+        .put("Version", 1)
+        .put("LTime", event.revision());
+  }
+}

@@ -1,0 +1,155 @@
+package dev.muster.protocol.consul.kv;
+
+import dev.muster.core.Bytes;
+import dev.muster.protocol.consul.ConsulAdapter;
+import dev.muster.protocol.consul.ConsulJson;
+import dev.muster.protocol.consul.ConsulQuery;
+import dev.muster.protocol.consul.ConsulRoutes;
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.protocol.http.adapter.Routes;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.ServiceException;
+import dev.muster.service.kv.KvEntry;
+import dev.muster.service.kv.KvOperation;
+import dev.muster.service.kv.KvOperation.Kind;
+import dev.muster.service.kv.KvService;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+/** The endpoints under {@code /v1/kv}. */
+@Singleton
+class KvRoutes implements ConsulRoutes {
+  private static final String KEY = "kv/{*key}";
+
+  private final KvService kv;
+
+  KvRoutes(KvService kv) {
+    this.kv = kv;
+  }
+
+  @Override
+  public void addTo(Routes routes) {
+    routes
+        .get(KEY, Action.READ, this::get)
+        .put(KEY, Action.CONFIG_PUT, this::put)
+        .delete(KEY, Action.CONFIG_DELETE, this::delete);
+  }
+
+  /** Names the client after its host, so that percentage rollouts can include it. */
+  static void identify(Exchange exchange) {
+    exchange.identify("consul", exchange.call().caller().address(), Map.of());
+  }
+
+  private Uni<HttpResult> get(Exchange exchange) {
+    identify(exchange);
+    ConsulQuery query = ConsulQuery.of(exchange);
+    Call call = exchange.call();
+    String namespace = exchange.namespace();
+    String prefix = exchange.path("key");
+    if (exchange.has("keys")) {
+      // Consul accepts this misspelling too.
+      String separator = exchange.parameter("separator", exchange.parameter("seperator", ""));
+      return query.run(
+          options -> kv.keys(call, namespace, prefix, options),
+          keys ->
+              keys.isEmpty() && !prefix.isEmpty()
+                  ? HttpResult.of(404)
+                  : ConsulJson.ok(
+                      keys.stream().map(key -> cut(key, prefix, separator)).distinct().toList()));
+    }
+    if (exchange.has("recurse")) {
+      return query.run(options -> kv.list(call, namespace, prefix, options), KvRoutes::entries);
+    }
+    String key = requireKey(exchange);
+    return query.run(
+        options -> kv.get(call, namespace, key, options),
+        found ->
+            exchange.has("raw") && !found.isEmpty()
+                ? HttpResult.of(200).withContent("text/plain; charset=utf-8", found.get(0).value())
+                : entries(found));
+  }
+
+  /** Cuts a key after the first separator that follows the prefix. */
+  private static String cut(String key, String prefix, String separator) {
+    int at = separator.isEmpty() ? -1 : key.indexOf(separator, prefix.length());
+    return at < 0 ? key : key.substring(0, at + separator.length());
+  }
+
+  private static HttpResult entries(List<KvEntry> entries) {
+    return entries.isEmpty()
+        ? HttpResult.of(404)
+        : ConsulJson.ok(entries.stream().map(KvJson::entry).toList());
+  }
+
+  private Uni<HttpResult> put(Exchange exchange) {
+    String key = requireKey(exchange);
+    Kind kind =
+        switch (oneOf(exchange, "cas", "acquire", "release")) {
+          case "cas" -> Kind.CAS;
+          case "acquire" -> Kind.LOCK;
+          case "release" -> Kind.UNLOCK;
+          default -> Kind.SET;
+        };
+    long flags = ConsulQuery.unsigned(exchange, "flags");
+    long index = ConsulQuery.unsigned(exchange, "cas");
+    String session = exchange.parameter("acquire", exchange.parameter("release", ""));
+    return exchange
+        .body(RequestLimits.BODY_BYTES_MAX)
+        .flatMap(
+            value ->
+                write(
+                    exchange,
+                    new KvOperation(kind, key, Bytes.wrap(value), flags, index, session)));
+  }
+
+  private Uni<HttpResult> delete(Exchange exchange) {
+    Kind kind =
+        switch (oneOf(exchange, "recurse", "cas")) {
+          case "recurse" -> Kind.DELETE_TREE;
+          case "cas" -> Kind.DELETE_CAS;
+          default -> Kind.DELETE;
+        };
+    String key = kind.isTree() ? exchange.path("key") : requireKey(exchange);
+    long index = ConsulQuery.unsigned(exchange, "cas");
+    return write(exchange, new KvOperation(kind, key, Bytes.EMPTY, 0, index, ""));
+  }
+
+  /** Responds with whether the operation's condition held. */
+  private Uni<HttpResult> write(Exchange exchange, KvOperation operation) {
+    return kv.transact(exchange.call(), exchange.namespace(), List.of(operation))
+        .map(done -> ConsulJson.ok(true))
+        .onFailure(error -> !KvService.failures(error).isEmpty())
+        .recoverWithItem(
+            error -> {
+              KvService.Failure failure = KvService.failures(error).get(0);
+              return failure.unknownSession()
+                  ? ConsulAdapter.text(500, failure.reason())
+                  : ConsulJson.ok(false);
+            });
+  }
+
+  private static String requireKey(Exchange exchange) {
+    String key = exchange.path("key");
+    if (key.isEmpty()) {
+      throw new ServiceException(ErrorCode.INVALID_NAME, "Missing key name");
+    }
+    return key;
+  }
+
+  /** Returns which of the mutually exclusive parameters is present, or an empty string. */
+  private static String oneOf(Exchange exchange, String... names) {
+    List<String> present = Arrays.stream(names).filter(exchange::has).toList();
+    if (present.size() > 1) {
+      throw new ServiceException(
+          ErrorCode.INVALID_PARAMETER, "Conflicting flags: " + String.join(", ", present));
+    }
+    return present.isEmpty() ? "" : present.get(0);
+  }
+}

@@ -1,0 +1,93 @@
+package dev.muster.protocol.consul.kv;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.discovery.InstanceKey;
+import dev.muster.protocol.consul.GoDuration;
+import dev.muster.service.ServiceException;
+import dev.muster.service.kv.KvSession;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The body of {@code /v1/session/create}.
+ *
+ * @param checks node or service checks, as clients sent them before Consul 1.7
+ */
+record SessionRequest(
+    @Nullable String name,
+    @Nullable String node,
+    @Nullable JsonNode lockDelay,
+    @Nullable String behavior,
+    @Nullable String ttl,
+    @Nullable List<@Nullable String> checks,
+    @Nullable List<@Nullable String> nodeChecks,
+    @Nullable List<@Nullable ServiceCheck> serviceChecks) {
+  private static final String SERF_HEALTH = "serfHealth";
+  private static final Duration LOCK_DELAY_DEFAULT = Duration.ofSeconds(15);
+
+  /** A smaller numeric lock delay is in seconds, and any other in nanoseconds. */
+  private static final long LOCK_DELAY_NANOS_MIN = 1_000;
+
+  record ServiceCheck(@Nullable String id) {}
+
+  String nodeOr(String caller) {
+    return node == null || node.isEmpty() ? caller : node;
+  }
+
+  Duration parseTtl() {
+    return ttl == null || ttl.isEmpty() ? Duration.ZERO : GoDuration.parse("session TTL", ttl);
+  }
+
+  /** Returns the checks that must be found among the node's services. */
+  List<String> serviceCheckIds() {
+    return allChecks().filter(id -> !id.equals(SERF_HEALTH)).toList();
+  }
+
+  KvSession.Spec toSpec(String caller, Map<String, InstanceKey> instances) {
+    boolean serf =
+        (checks == null && nodeChecks == null) || allChecks().anyMatch(SERF_HEALTH::equals);
+    return new KvSession.Spec(
+        Objects.requireNonNullElse(name, ""),
+        nodeOr(caller),
+        parseLockDelay(),
+        switch (Objects.requireNonNullElse(behavior, "")) {
+          case "", "release" -> false;
+          case "delete" -> true;
+          default -> throw ServiceException.invalidField("Behavior", "must be release or delete");
+        },
+        Objects.requireNonNullElse(ttl, ""),
+        serf ? List.of(SERF_HEALTH) : List.of(),
+        instances);
+  }
+
+  private Stream<String> allChecks() {
+    return Stream.of(
+            present(checks),
+            present(nodeChecks),
+            present(serviceChecks).map(check -> Objects.requireNonNullElse(check.id(), "")))
+        .flatMap(ids -> ids)
+        .distinct();
+  }
+
+  private static <T> Stream<T> present(@Nullable List<@Nullable T> list) {
+    return list == null ? Stream.empty() : list.stream().filter(Objects::nonNull);
+  }
+
+  private Duration parseLockDelay() {
+    if (lockDelay == null || lockDelay.isNull()) {
+      return LOCK_DELAY_DEFAULT;
+    }
+    if (lockDelay.isTextual()) {
+      return GoDuration.parse("LockDelay", lockDelay.asText());
+    }
+    long number = lockDelay.asLong();
+    if (!lockDelay.canConvertToLong() || number < 0) {
+      throw ServiceException.invalidField("LockDelay", "must be a duration, such as 15s");
+    }
+    return number < LOCK_DELAY_NANOS_MIN ? Duration.ofSeconds(number) : Duration.ofNanos(number);
+  }
+}

@@ -1,0 +1,129 @@
+package dev.muster.protocol.consul.kv;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.core.Bytes;
+import dev.muster.protocol.consul.ConsulJson;
+import dev.muster.protocol.consul.ConsulQuery;
+import dev.muster.protocol.consul.ConsulRoutes;
+import dev.muster.protocol.consul.catalog.Documents;
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.protocol.http.adapter.Routes;
+import dev.muster.service.Action;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.kv.KvEntry;
+import dev.muster.service.kv.KvOperation;
+import dev.muster.service.kv.KvOperation.Kind;
+import dev.muster.service.kv.KvService;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.math.BigInteger;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The {@code /v1/txn} endpoint. */
+@Singleton
+class TxnRoutes implements ConsulRoutes {
+  private static final Map<String, Kind> VERBS =
+      Arrays.stream(Kind.values())
+          .collect(
+              Collectors.toUnmodifiableMap(
+                  kind -> kind.name().toLowerCase(Locale.ROOT).replace('_', '-'), kind -> kind));
+
+  private final KvService kv;
+
+  TxnRoutes(KvService kv) {
+    this.kv = kv;
+  }
+
+  record TxnOperation(@Nullable KvFields kv) {}
+
+  record KvFields(
+      @Nullable String verb,
+      @Nullable String key,
+      @Nullable String value,
+      @Nullable BigInteger flags,
+      @Nullable BigInteger index,
+      @Nullable String session) {}
+
+  @Override
+  public void addTo(Routes routes) {
+    routes.put("txn", Action.CONFIG_PUT, this::transact);
+  }
+
+  private Uni<HttpResult> transact(Exchange exchange) {
+    KvRoutes.identify(exchange);
+    return ConsulJson.read(exchange, TxnOperation[].class, RequestLimits.BODY_BYTES_MAX)
+        .map(body -> Arrays.stream(body).map(TxnRoutes::parse).toList())
+        .flatMap(operations -> kv.transact(exchange.call(), exchange.namespace(), operations))
+        .flatMap(done -> Workers.run(true, () -> committed(done)))
+        .onFailure(error -> !KvService.failures(error).isEmpty())
+        .recoverWithItem(error -> rolledBack(KvService.failures(error)));
+  }
+
+  private static KvOperation parse(@Nullable TxnOperation operation) {
+    KvFields fields = operation == null ? null : operation.kv();
+    if (fields == null) {
+      throw ServiceException.invalidField(
+          "KV", "is required: transactions cannot change nodes, services or checks");
+    }
+    Kind kind = VERBS.get(Objects.requireNonNullElse(fields.verb(), ""));
+    if (kind == null) {
+      throw ServiceException.invalidField(
+          "Verb", "must be one of " + String.join(", ", new TreeSet<>(VERBS.keySet())));
+    }
+    String key = Objects.requireNonNullElse(fields.key(), "");
+    if (key.isEmpty() && !kind.isTree()) {
+      throw ServiceException.invalidField("Key", "is required");
+    }
+    return new KvOperation(
+        kind,
+        key,
+        value(Objects.requireNonNullElse(fields.value(), "")),
+        unsigned("Flags", fields.flags()),
+        unsigned("Index", fields.index()),
+        Objects.requireNonNullElse(fields.session(), ""));
+  }
+
+  private static Bytes value(String base64) {
+    try {
+      return Bytes.wrap(Base64.getDecoder().decode(base64.replace("\r", "").replace("\n", "")));
+    } catch (IllegalArgumentException malformed) {
+      throw ServiceException.invalidField("Value", "must be Base64");
+    }
+  }
+
+  private static long unsigned(String field, @Nullable BigInteger number) {
+    if (number != null && (number.signum() < 0 || number.bitLength() > Long.SIZE)) {
+      throw ServiceException.invalidField(field, "must be an unsigned 64-bit integer");
+    }
+    return number == null ? 0 : number.longValue();
+  }
+
+  private static HttpResult committed(Versioned<List<KvEntry>> done) {
+    ObjectNode json = Documents.object();
+    ArrayNode results = json.putArray("Results");
+    done.get().forEach(entry -> results.addObject().set("KV", KvJson.entry(entry)));
+    return ConsulQuery.withIndex(ConsulJson.ok(json.putNull("Errors")), done.revision());
+  }
+
+  private static HttpResult rolledBack(List<KvService.Failure> failures) {
+    ObjectNode json = Documents.object().putNull("Results");
+    ArrayNode errors = json.putArray("Errors");
+    for (KvService.Failure failure : failures) {
+      errors.addObject().put("OpIndex", failure.operation()).put("What", failure.reason());
+    }
+    return ConsulJson.respond(409, json);
+  }
+}

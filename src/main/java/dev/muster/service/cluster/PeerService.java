@@ -1,0 +1,53 @@
+package dev.muster.service.cluster;
+
+import dev.muster.access.Address;
+import dev.muster.ledger.ClusterStatus;
+import dev.muster.ledger.Ledger;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.Versioned;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Reports the leader and the voters to any client, for protocols that use them as a health check.
+ */
+@Singleton
+public class PeerService {
+  private final Ledger ledger;
+
+  PeerService(Ledger ledger) {
+    this.ledger = ledger;
+  }
+
+  /**
+   * Cluster addresses as {@code host:port}.
+   *
+   * @param leader empty while this node knows none
+   */
+  public record Voters(String leader, List<String> all) {}
+
+  /**
+   * Returns the voters as this node sees them.
+   *
+   * @param localAddress stands in for the address of a single node, which has no cluster port
+   */
+  public Uni<Versioned<Voters>> voters(Call call, String localAddress) {
+    return call.perform(Action.BROWSE, Address.ALL)
+        .run(() -> Uni.createFrom().item(Versioned.of(voters(ledger.status(), localAddress))));
+  }
+
+  private static Voters voters(ClusterStatus status, String localAddress) {
+    Map<String, String> addresses = new HashMap<>();
+    for (ClusterStatus.Member member : status.members()) {
+      addresses.put(member.name(), Objects.requireNonNullElse(member.address(), localAddress));
+    }
+    return new Voters(
+        addresses.getOrDefault(status.leader(), ""),
+        status.voters().stream().map(addresses::get).toList());
+  }
+}

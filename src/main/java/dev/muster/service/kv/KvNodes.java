@@ -1,0 +1,57 @@
+package dev.muster.service.kv;
+
+import dev.muster.access.Address;
+import dev.muster.coordination.Place;
+import dev.muster.core.Change;
+import dev.muster.core.Life;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.namespace.Segments;
+import dev.muster.service.Addresses;
+import java.util.Collections;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/** The collections that hold a namespace's locks, sessions and events. They are deleted with it. */
+enum KvNodes {
+  /** A node for each key that has been locked, with its holder and lock index. */
+  LOCKS("consul-locks"),
+  /** An expiring node for each key that cannot be locked yet. */
+  LOCK_DELAYS("consul-lock-delays"),
+  /** A node for each session, with a child for each key that it holds. */
+  SESSIONS("consul-sessions"),
+  EVENTS("consul-events");
+
+  private final String collection;
+
+  KvNodes(String collection) {
+    this.collection = collection;
+  }
+
+  Path path(String namespace) {
+    return Place.of(namespace, collection);
+  }
+
+  /** Returns the path of a member. Its name may contain slashes. */
+  Path path(String namespace, String name) {
+    return path(namespace).child(Segments.of(name));
+  }
+
+  Address address(String namespace) {
+    return Addresses.namespace(namespace, collection);
+  }
+
+  SortedMap<String, Node> members(State state, String namespace) {
+    Node all = state.tree().find(path(namespace));
+    return all == null ? Collections.emptySortedMap() : all.children();
+  }
+
+  @Nullable Node find(State state, String namespace, String name) {
+    return members(state, namespace).get(Segments.of(name));
+  }
+
+  Change ensure(String namespace) {
+    return new Change.Ensure(path(namespace), Life.persistent());
+  }
+}

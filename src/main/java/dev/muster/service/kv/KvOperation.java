@@ -1,0 +1,50 @@
+package dev.muster.service.kv;
+
+import dev.muster.access.Address;
+import dev.muster.core.Bytes;
+import dev.muster.service.Addresses;
+
+/**
+ * One operation of a transaction. Each kind ignores the fields that it does not need.
+ *
+ * @param key the prefix, for an operation on a tree
+ * @param index the expected modify index
+ */
+public record KvOperation(
+    Kind kind, String key, Bytes value, long flags, long index, String session) {
+  public enum Kind {
+    SET,
+    /** Sets the key if it has the index or, for index 0, if it is absent. */
+    CAS,
+    LOCK,
+    UNLOCK,
+    DELETE,
+    DELETE_CAS,
+    DELETE_TREE,
+    GET,
+    GET_OR_EMPTY,
+    GET_TREE,
+    CHECK_INDEX,
+    CHECK_SESSION,
+    CHECK_NOT_EXISTS;
+
+    public boolean isTree() {
+      return this == GET_TREE || this == DELETE_TREE;
+    }
+
+    boolean sets() {
+      return this == SET || this == CAS || this == LOCK || this == UNLOCK;
+    }
+
+    boolean writes() {
+      return sets() || this == DELETE || this == DELETE_CAS || this == DELETE_TREE;
+    }
+  }
+
+  /** Returns the address of the key, or of the folder that contains a tree. */
+  Address address(String namespace) {
+    return kind.isTree()
+        ? new KeyPrefix(namespace, key).address()
+        : Addresses.item(namespace, KeyNames.item(key));
+  }
+}

@@ -1,0 +1,251 @@
+package dev.muster.service.kv;
+
+import dev.muster.access.Verb;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.Publisher;
+import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.secret.Secrets;
+import dev.muster.core.Limits;
+import dev.muster.core.Node;
+import dev.muster.core.State;
+import dev.muster.ledger.Steps;
+import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ServiceException;
+import dev.muster.service.ServiceOperation;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.config.DeliveryTracker;
+import dev.muster.service.config.ItemKey;
+import dev.muster.service.config.SecretAccess;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.StateQuery;
+import dev.muster.service.watch.WatchPoint;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
+import jakarta.inject.Singleton;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reads, watches and writes configuration items as keys. */
+@Singleton
+public class KvService {
+  private static final String FAILURES = "failures";
+
+  /** Folders with more nodes are listed on a worker. */
+  private static final int INLINE_NODES_MAX = 64;
+
+  private static final int AUDITED_KEYS_CHARS_MAX = 1_024;
+
+  private final BlockingQueries queries;
+  private final Steps steps;
+  private final SecretAccess secrets;
+  private final DeliveryTracker tracker;
+  private final Publisher publisher;
+
+  KvService(
+      BlockingQueries queries,
+      Steps steps,
+      SecretAccess secrets,
+      DeliveryTracker tracker,
+      Secrets encryption) {
+    this.queries = queries;
+    this.steps = steps;
+    this.secrets = secrets;
+    this.tracker = tracker;
+    this.publisher = new Publisher(steps.ledger(), encryption, false);
+  }
+
+  /** An operation that rolled its transaction back, by its position. */
+  public record Failure(int operation, String reason, boolean unknownSession) {}
+
+  /** Returns the operations that caused an error of {@link #transact}; empty for other errors. */
+  public static List<Failure> failures(Throwable error) {
+    return error instanceof ServiceException known
+            && known.members().get(FAILURES) instanceof List<?> all
+        ? all.stream().map(Failure.class::cast).toList()
+        : List.of();
+  }
+
+  static ServiceException rolledBack(List<Failure> failures) {
+    return new ServiceException(ErrorCode.REVISION_CONFLICT, failures.get(0).reason())
+        .with(FAILURES, failures);
+  }
+
+  /** Reads or watches a key. The list is empty if it does not exist. */
+  public Uni<Versioned<List<KvEntry>>> get(
+      Call call, String namespace, String key, ReadOptions options) {
+    ItemKey id = new ItemKey(namespace, KeyNames.item(key));
+    StateQuery<List<KvEntry>> query =
+        new StateQuery<>() {
+          @Override
+          public Observation<List<KvEntry>> observe(State state) {
+            NamespaceChecks.requireExists(state, namespace);
+            StoredKey stored = StoredKey.find(state, namespace, key);
+            List<StoredKey> found = stored.item() == null ? List.of() : List.of(stored);
+            return observation(stored.index(), found, () -> read(call, found));
+          }
+
+          @Override
+          public List<WatchPoint> dependencies() {
+            return List.of(
+                WatchPoint.node(KvNodes.LOCKS.path(namespace, id.name())),
+                WatchPoint.subtree(Rollouts.of(namespace, id.name())));
+          }
+        };
+    return call.perform(Action.READ, id.address())
+        .run(() -> queries.poll(call, options, WatchPoint.node(id.path()), query));
+  }
+
+  /** Reads or watches the keys with a prefix. Those that the caller may not read are left out. */
+  public Uni<Versioned<List<KvEntry>>> list(
+      Call call, String namespace, String prefix, ReadOptions options) {
+    return poll(call, new KeyPrefix(namespace, prefix), options, keys -> read(call, keys));
+  }
+
+  /** Like {@link #list}, but returns only names, and so needs no reveal permission. */
+  public Uni<Versioned<List<String>>> keys(
+      Call call, String namespace, String prefix, ReadOptions options) {
+    return poll(
+        call,
+        new KeyPrefix(namespace, prefix),
+        options,
+        keys -> keys.stream().map(StoredKey::key).toList());
+  }
+
+  /**
+   * Applies all operations atomically and returns the entries that they yield. Fails with {@link
+   * #failures} if a condition does not hold.
+   */
+  public Uni<Versioned<List<KvEntry>>> transact(
+      Call call, String namespace, List<KvOperation> operations) {
+    Limits.atMost("kv.operations", operations.size(), KvLimits.OPERATIONS_MAX, "operations");
+    List<KvOperation> writes = operations.stream().filter(each -> each.kind().writes()).toList();
+    ServiceOperation operation = call.perform(action(writes));
+    // The first permission names the subject of the audit event.
+    for (KvOperation write : writes) {
+      operation.requiring(write.kind().isTree() ? null : Verb.PUBLISH, write.address(namespace));
+    }
+    for (KvOperation read : operations) {
+      if (!read.kind().writes()) {
+        operation.requiring(read.kind().isTree() ? null : Verb.READ, read.address(namespace));
+      }
+    }
+    operation.requiring(null, Addresses.configs(namespace));
+    if (writes.size() > 1 || writes.stream().anyMatch(write -> write.kind().isTree())) {
+      describe(call, operation.action(), namespace, writes);
+    }
+    String firstKey = operations.isEmpty() ? "" : operations.get(0).key();
+    return operation.submit(
+        () ->
+            steps.run(
+                Configs.path(namespace, KeyNames.item(firstKey)),
+                Infrastructure.getDefaultWorkerPool(),
+                state -> {
+                  NamespaceChecks.requireExists(state, namespace);
+                  return new KvTransaction(call, state, namespace, secrets, reader(call))
+                      .plan(operations, publisher);
+                }),
+        Function.identity());
+  }
+
+  private static Action action(List<KvOperation> writes) {
+    if (writes.isEmpty()) {
+      return Action.READ;
+    }
+    return writes.stream().anyMatch(write -> write.kind().sets())
+        ? Action.CONFIG_PUT
+        : Action.CONFIG_DELETE;
+  }
+
+  /** Lists the keys and prefixes in the audit event, as far as they fit. */
+  private static void describe(
+      Call call, Action action, String namespace, List<KvOperation> writes) {
+    String keys =
+        writes.stream()
+            .map(write -> KeyNames.item(write.key() + (write.kind().isTree() ? "*" : "")))
+            .collect(Collectors.joining(" "))
+            .codePoints()
+            .limit(AUDITED_KEYS_CHARS_MAX)
+            .mapToObj(Character::toString)
+            .collect(Collectors.joining());
+    call.act(
+        action,
+        String.join("/", writes.get(0).address(namespace).segments()),
+        Map.of("keys", keys, "operations", Integer.toString(writes.size())));
+  }
+
+  private <T> Uni<Versioned<T>> poll(
+      Call call, KeyPrefix prefix, ReadOptions options, Function<List<StoredKey>, T> render) {
+    String namespace = prefix.namespace();
+    StateQuery<T> query =
+        new StateQuery<>() {
+          @Override
+          public Observation<T> observe(State state) {
+            NamespaceChecks.requireExists(state, namespace);
+            List<StoredKey> all = prefix.keys(state);
+            List<StoredKey> readable =
+                all.stream().filter(key -> call.may(Verb.READ, key.id().address())).toList();
+            return observation(prefix.index(state, all), readable, () -> render.apply(readable));
+          }
+
+          @Override
+          public @Nullable Observation<T> observeInline(State state) {
+            Node folder = state.tree().find(prefix.folder());
+            return folder == null || folder.subtreeNodes() <= INLINE_NODES_MAX
+                ? observe(state)
+                : null;
+          }
+
+          @Override
+          public List<WatchPoint> dependencies() {
+            return List.of(
+                WatchPoint.subtree(KvNodes.LOCKS.path(namespace)),
+                WatchPoint.subtree(Rollouts.of(namespace)));
+          }
+        };
+    return call.perform(Action.BROWSE, prefix.address())
+        .run(() -> queries.poll(call, options, WatchPoint.subtree(prefix.folder()), query));
+  }
+
+  /** A query keeps waiting while the index moves only because of other keys. */
+  private static <T> Observation<T> observation(
+      long index, List<StoredKey> keys, Supplier<T> value) {
+    boolean slow =
+        keys.size() > INLINE_NODES_MAX
+            || keys.stream().mapToLong(KvService::cost).sum() > Workers.INLINE_BYTES_MAX;
+    // Any change to a key raises the highest index, and a deletion lowers the count.
+    Supplier<byte[]> fingerprint =
+        () ->
+            ByteBuffer.allocate(Integer.BYTES + Long.BYTES)
+                .putInt(keys.size())
+                .putLong(keys.stream().mapToLong(StoredKey::index).max().orElse(0))
+                .array();
+    return Observation.of(index, value).withFingerprint(fingerprint).slowIf(slow);
+  }
+
+  private static long cost(StoredKey key) {
+    Node item = Objects.requireNonNull(key.item());
+    return ItemMetadata.isSecret(item.attributes()) ? Integer.MAX_VALUE : item.data().length();
+  }
+
+  private List<KvEntry> read(Call call, List<StoredKey> keys) {
+    return keys.stream().map(reader(call)::read).toList();
+  }
+
+  private ValueReader reader(Call call) {
+    return new ValueReader(call, secrets, tracker);
+  }
+}

@@ -1,0 +1,212 @@
+package dev.muster.service.kv;
+
+import dev.muster.access.Verb;
+import dev.muster.core.Bytes;
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.core.Guard;
+import dev.muster.core.Limits;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.Reply;
+import dev.muster.core.State;
+import dev.muster.ledger.Step;
+import dev.muster.ledger.Steps;
+import dev.muster.namespace.NamespaceNodes;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.ServiceException;
+import dev.muster.service.ServiceOperation;
+import dev.muster.service.Versioned;
+import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Observation;
+import dev.muster.service.watch.ReadOptions;
+import dev.muster.service.watch.StateQuery;
+import dev.muster.service.watch.WatchPoint;
+import dev.muster.session.Sessions;
+import dev.muster.watch.Scope;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/** Creates, renews, lists and destroys the sessions that lock keys. */
+@Singleton
+public class KvSessionService {
+  private static final int INLINE_SESSIONS_MAX = 100;
+
+  private final Steps steps;
+  private final Sessions leases;
+  private final BlockingQueries queries;
+
+  KvSessionService(Steps steps, Sessions leases, BlockingQueries queries) {
+    this.steps = steps;
+    this.leases = leases;
+    this.queries = queries;
+  }
+
+  /**
+   * Creates a session and returns its id. As in Consul, it expires after twice its TTL.
+   *
+   * @param ttl zero for a session that does not expire
+   */
+  public Uni<Versioned<String>> create(
+      Call call, String namespace, KvSession.Spec spec, Duration ttl) {
+    String id = UUID.randomUUID().toString();
+    return perform(call, Action.SESSION_CREATE, namespace)
+        .submit(
+            () -> {
+              checkLimits(spec);
+              // If the second write fails, the unused lease expires.
+              return openLease(id, ttl)
+                  .thenCompose(
+                      lease ->
+                          steps.run(
+                              KvNodes.SESSIONS.path(namespace, id),
+                              state -> store(state, namespace, id, spec, lease)));
+            },
+            revision -> Versioned.at(revision, id));
+  }
+
+  /** Restarts the session's TTL without writing to the Raft log. */
+  public Uni<Versioned<KvSession>> renew(Call call, String namespace, String id) {
+    return perform(call, Action.SESSION_PUT, namespace)
+        .submit(
+            () -> stateWith(namespace, id),
+            state -> {
+              Node stored = KvSession.findLive(state, namespace, id);
+              if (stored == null) {
+                throw new ServiceException(
+                    ErrorCode.UNKNOWN_SESSION, "Session id '" + id + "' not found");
+              }
+              if (KvSession.lease(stored) != 0) {
+                leases.heard(KvSession.lease(stored));
+              }
+              return Versioned.at(state.revision(), KvSession.of(namespace, id, stored));
+            });
+  }
+
+  /** Ends the session if it exists, and releases or deletes its keys. */
+  public Uni<Versioned<String>> destroy(Call call, String namespace, String id) {
+    return perform(call, Action.SESSION_DELETE, namespace)
+        .submit(
+            () -> stateWith(namespace, id).thenCompose(state -> end(state, namespace, id)),
+            revision -> Versioned.at(revision, id));
+  }
+
+  /** Reads or watches a session. The list is empty if it does not exist. */
+  public Uni<Versioned<List<KvSession>>> get(
+      Call call, String namespace, String id, ReadOptions options) {
+    return poll(call, namespace, options, all -> all.subMap(id, id + '\0'), session -> true);
+  }
+
+  /** Reads or watches the sessions that pass a filter, sorted by id. */
+  public Uni<Versioned<List<KvSession>>> list(
+      Call call, String namespace, Predicate<KvSession> filter, ReadOptions options) {
+    return poll(call, namespace, options, all -> all, filter);
+  }
+
+  private Uni<Versioned<List<KvSession>>> poll(
+      Call call,
+      String namespace,
+      ReadOptions options,
+      UnaryOperator<SortedMap<String, Node>> range,
+      Predicate<KvSession> filter) {
+    Path path = KvNodes.SESSIONS.path(namespace);
+    StateQuery<List<KvSession>> query =
+        state -> {
+          NamespaceChecks.requireExists(state, namespace);
+          Node all = state.tree().find(path);
+          SortedMap<String, Node> selected =
+              range.apply(KvNodes.SESSIONS.members(state, namespace));
+          return Observation.of(
+                  all == null ? Versioned.ABSENT : all.stat().childrenRevision(),
+                  () ->
+                      selected.entrySet().stream()
+                          .map(each -> KvSession.of(namespace, each.getKey(), each.getValue()))
+                          .filter(filter)
+                          .toList())
+              .slowIf(selected.size() > INLINE_SESSIONS_MAX);
+        };
+    return call.perform(Action.READ, KvNodes.SESSIONS.address(namespace))
+        .run(() -> queries.poll(call, options, new WatchPoint(Scope.CHILDREN, path), query));
+  }
+
+  private static ServiceOperation perform(Call call, Action action, String namespace) {
+    return call.perform(action).requiring(Verb.LOCK, KvNodes.SESSIONS.address(namespace));
+  }
+
+  private static void checkLimits(KvSession.Spec spec) {
+    for (String name : List.of(spec.name(), spec.node())) {
+      Limits.atMost(
+          "kv.session.name", Bytes.utf8(name).length(), KvLimits.SESSION_NAME_BYTES_MAX, "bytes");
+    }
+    Limits.atMost(
+        "kv.session.checks", spec.serviceChecks().size(), KvLimits.SESSION_CHECKS_MAX, "checks");
+  }
+
+  private CompletableFuture<Long> openLease(String id, Duration ttl) {
+    if (ttl.isZero()) {
+      return CompletableFuture.completedFuture(0L);
+    }
+    long maxMillis = Limits.SESSION_TTL_MILLIS_MAX;
+    Limits.between(
+        "kv.session.ttl", ttl.toMillis(), KvLimits.SESSION_TTL_MILLIS_MIN, maxMillis, "ms");
+    return leases
+        .open(Math.min(2 * ttl.toMillis(), maxMillis), "Consul session " + id)
+        .thenApply(Sessions.Opened::id);
+  }
+
+  private static Step<Long> store(
+      State state, String namespace, String id, KvSession.Spec spec, long lease) {
+    NamespaceChecks.requireExists(state, namespace);
+    if (KvNodes.SESSIONS.members(state, namespace).size() >= KvLimits.SESSIONS_MAX) {
+      throw new ServiceException(
+          ErrorCode.TOO_MANY_SESSIONS,
+          "A namespace can have at most " + KvLimits.SESSIONS_MAX + " Consul sessions.");
+    }
+    spec.serviceChecks()
+        .forEach(
+            (check, instance) -> {
+              if (!KvSession.isHealthy(state, instance)) {
+                throw new ServiceException(
+                    ErrorCode.INVALID_FIELD, "Check '" + check + "' is in critical state");
+              }
+            });
+    return new Step.Submit<>(
+        new Command.Transact(
+            List.of(new Guard.Exists(NamespaceNodes.path(namespace))),
+            List.of(
+                KvNodes.SESSIONS.ensure(namespace),
+                new Change.Put(
+                    KvNodes.SESSIONS.path(namespace, id), Bytes.EMPTY, spec.attributes(lease)))),
+        Reply.Done::revision);
+  }
+
+  /** Closes the lease first, so that the leader finishes the invalidation if this node fails. */
+  private CompletableFuture<Long> end(State state, String namespace, String id) {
+    Node stored = KvNodes.SESSIONS.find(state, namespace, id);
+    if (stored == null) {
+      return CompletableFuture.completedFuture(state.revision());
+    }
+    long lease = KvSession.lease(stored);
+    CompletableFuture<?> closed =
+        lease == 0 ? CompletableFuture.completedFuture(null) : leases.end(lease);
+    return closed.thenCompose(done -> SessionInvalidation.run(steps, namespace, id, List.of()));
+  }
+
+  /** A local miss is not enough: the session may have just been created on another node. */
+  private CompletableFuture<State> stateWith(String namespace, String id) {
+    State local = steps.ledger().local();
+    return KvSession.findLive(local, namespace, id) != null
+        ? CompletableFuture.completedFuture(local)
+        : steps.ledger().fresh();
+  }
+}

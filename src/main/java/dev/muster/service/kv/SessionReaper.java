@@ -1,0 +1,107 @@
+package dev.muster.service.kv;
+
+import dev.muster.config.item.Configs;
+import dev.muster.coordination.Place;
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.core.Guard;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.State;
+import dev.muster.duty.Duty;
+import dev.muster.duty.Tenure;
+import dev.muster.ledger.Ledger;
+import dev.muster.ledger.Steps;
+import dev.muster.ledger.Turns;
+import dev.muster.namespace.Segments;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jboss.logging.Logger;
+
+/**
+ * Invalidates the sessions whose TTL has expired or whose checks have failed. It also removes the
+ * locks of items that another protocol has deleted.
+ */
+public final class SessionReaper implements Duty {
+  private static final Logger LOG = Logger.getLogger(SessionReaper.class);
+  private static final int IN_FLIGHT_MAX = 256;
+  private static final long SWEEP_INTERVAL_MILLIS = 60_000;
+
+  private final Steps steps;
+  private final Set<Path> inFlight = ConcurrentHashMap.newKeySet();
+  private Tenure tenure = new Tenure(0);
+  private long sweptMillis;
+
+  public SessionReaper(Ledger ledger) {
+    this.steps = new Steps(ledger, new Turns());
+  }
+
+  @Override
+  public void begin(Tenure newTenure) {
+    tenure = newTenure;
+    sweptMillis = 0;
+  }
+
+  @Override
+  public void end() {}
+
+  @Override
+  public void tick(long tenureMillis) {
+    State state = steps.ledger().local();
+    Node all = state.tree().find(Place.ALL);
+    if (all == null) {
+      return;
+    }
+    all.children().keySet().forEach(namespace -> invalidateEnded(state, namespace));
+    if (tenureMillis - sweptMillis >= SWEEP_INTERVAL_MILLIS) {
+      sweptMillis = tenureMillis;
+      all.children().keySet().forEach(namespace -> removeOrphanedLocks(state, namespace));
+    }
+  }
+
+  private void invalidateEnded(State state, String namespace) {
+    KvNodes.SESSIONS
+        .members(state, namespace)
+        .forEach(
+            (id, stored) -> {
+              if (inFlight.size() < IN_FLIGHT_MAX && !KvSession.isLive(state, namespace, stored)) {
+                invalidate(namespace, id);
+              }
+            });
+  }
+
+  private void invalidate(String namespace, String id) {
+    Path path = KvNodes.SESSIONS.path(namespace, id);
+    if (inFlight.add(path)) {
+      var unused =
+          SessionInvalidation.run(steps, namespace, id, List.of(tenure.fence()))
+              .whenComplete(
+                  (revision, failure) -> {
+                    inFlight.remove(path);
+                    if (failure != null) {
+                      LOG.debugf(failure, "Failed to invalidate %s; retrying", path);
+                    }
+                  });
+    }
+  }
+
+  private void removeOrphanedLocks(State state, String namespace) {
+    List<StoredKey> orphans =
+        KvNodes.LOCKS.members(state, namespace).keySet().stream()
+            .map(Segments::name)
+            .filter(item -> Configs.find(state, namespace, item) == null)
+            .limit(IN_FLIGHT_MAX)
+            .map(item -> StoredKey.ofItem(state, namespace, item))
+            .toList();
+    for (StoredKey key : orphans) {
+      List<Guard> guards = new ArrayList<>(key.unchanged());
+      guards.add(tenure.fence());
+      var unused =
+          steps
+              .ledger()
+              .submit(new Command.Transact(guards, List.of(new Change.Delete(key.lockPath()))));
+    }
+  }
+}

@@ -1,0 +1,168 @@
+package dev.muster.protocol.consul.kv;
+
+import static dev.muster.protocol.consul.kv.ConsulApi.expect;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.coordination.Place;
+import dev.muster.core.Bytes;
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.core.Path;
+import dev.muster.core.Reply;
+import dev.muster.duty.MemoryHeartbeats;
+import dev.muster.duty.Tenure;
+import dev.muster.ledger.Ledger;
+import dev.muster.protocol.rest.Http;
+import dev.muster.service.kv.SessionReaper;
+import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.path.json.JsonPath;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+@QuarkusTest
+class ConsulSessionTest {
+  private static final String NO_DELAY = "{'LockDelay':0}";
+
+  @Inject Ledger ledger;
+  @Inject MemoryHeartbeats heartbeats;
+
+  private ConsulApi api;
+  private SessionReaper reaper;
+
+  @BeforeEach
+  void createNamespace() {
+    api = ConsulApi.inNewNamespace();
+    reaper = new SessionReaper(ledger);
+    reaper.begin(new Tenure(submit(Change.Create.persistent(Tenure.PATH, Bytes.EMPTY))));
+  }
+
+  @AfterEach
+  void deleteNamespace() {
+    submit(new Change.Delete(Tenure.PATH));
+    api.rest("PUT", "", "{'approvals':0}");
+    api.rest("DELETE", "?force=true", "");
+  }
+
+  @Test
+  void oneContenderHoldsALockAndLockingPublishesNothing() {
+    api.put("kv/lock", "v");
+    List<String> sessions = IntStream.range(0, 10).mapToObj(i -> api.session(NO_DELAY)).toList();
+    String path = "/ns/" + api.namespace() + "/v1/kv/lock?acquire=";
+    var attempts = sessions.stream().map(id -> api.later("PUT", path + id, "v")).toList();
+    List<String> won = attempts.stream().map(attempt -> expect(200, attempt.join())).toList();
+    assertEquals(1, Collections.frequency(won, "true"));
+    String holder = sessions.get(won.indexOf("true"));
+    String other = sessions.get(won.indexOf("false"));
+    assertEquals(holder, holder("lock"));
+    assertEquals("false", api.put("kv/lock?release=" + other, "v"));
+    var released = api.block("kv/?recurse");
+    assertEquals("true", api.put("kv/lock?release=" + holder, "v"));
+    assertNull(JsonPath.from(released.join().body()).get("[0].Session"));
+    assertEquals("true", api.put("kv/lock?acquire=" + other, "v"));
+    assertEquals(2, api.json("kv/lock").getInt("[0].LockIndex"));
+    assertEquals(1, JsonPath.from(api.rest("GET", "/history/lock", "")).getList("releases").size());
+  }
+
+  @Test
+  void anExpiredSessionDeletesItsKeys() {
+    String session = api.session("{'TTL':'1h','Behavior':'delete'}");
+    api.put("kv/lock?acquire=" + session, "v");
+    api.put("session/renew/" + session, "");
+    var deleted = api.block("kv/lock");
+    List<Long> lease =
+        ledger.local().sessions().values().stream()
+            .filter(each -> each.owner().endsWith(session))
+            .map(each -> each.id())
+            .toList();
+    assertTrue(heartbeats.heard().contains(lease.get(0)));
+    ledger.submit(new Command.CloseSessions(List.of(), lease)).join();
+    expect(404, api.send("PUT", "session/renew/" + session, ""));
+    reaper.tick(0);
+    expect(404, deleted.join());
+    assertEquals("[]", api.get("session/info/" + session));
+    assertTrue(
+        expect(500, api.send("PUT", "kv/k?acquire=" + session, "")).startsWith("invalid session"));
+    assertEquals("false", api.put("kv/lock?acquire=" + api.session(""), "v"), "lock delay");
+  }
+
+  @Test
+  void aCriticalServiceCheckEndsTheSession() {
+    api.put("agent/service/register", "{'Name':'web','Check':{'TTL':'5m'}}");
+    String request = "{'Checks':['serfHealth','service:web']}";
+    assertTrue(expect(400, api.send("PUT", "session/create", request)).contains("critical"));
+    api.put("agent/check/pass/service:web", "");
+    String session = api.session(request);
+    assertEquals("service:web", api.json("session/node/127.0.0.1").get("[0].ServiceChecks[0].ID"));
+    var ended = api.block("session/info/" + session);
+    api.put("agent/check/fail/service:web", "");
+    reaper.tick(0);
+    assertEquals("[]", ended.join().body());
+    api.put("agent/service/deregister/web", "");
+  }
+
+  @Test
+  void destroyingASessionDeletesAllOfItsManyKeys() {
+    String session = api.session("{'Behavior':'delete'}");
+    expect(
+        200,
+        api.txn(
+            IntStream.range(0, 128)
+                .mapToObj(i -> "'Verb':'lock','Key':'k/" + i + "','Session':'" + session + "'")
+                .toList()));
+    api.put("kv/k?acquire=" + session, "");
+    api.put("session/destroy/" + session, "");
+    assertEquals("[]", api.get("kv/?keys"));
+    assertEquals("[]", api.get("session/list"));
+  }
+
+  @Test
+  void requiredReviewsBlockValuesButNotLocks() {
+    api.put("kv/lock", "v");
+    api.rest("PUT", "", "{'approvals':1}");
+    String session = api.session("{'Behavior':'delete'}");
+    expect(409, api.send("PUT", "kv/lock?acquire=" + session, "changed"));
+    expect(409, api.send("PUT", "kv/new?acquire=" + session, "v"));
+    expect(409, api.send("PUT", "kv/lock?flags=1", "v"));
+    expect(409, api.send("DELETE", "kv/?recurse", ""));
+    assertEquals("true", api.put("kv/lock?acquire=" + session, "v"));
+    api.put("session/destroy/" + session, "");
+    assertNull(holder("lock"));
+  }
+
+  @Test
+  void deletingTheItemEndsItsLock() {
+    String session = api.session("{'Behavior':'delete'}");
+    for (String key : List.of("recreated", "gone")) {
+      api.put("kv/" + key + "?acquire=" + session, "v");
+      api.rest("DELETE", "/configs/" + key, "");
+    }
+    api.rest("PUT", "/configs/recreated", "v");
+    assertNull(holder("recreated"));
+    api.put("session/destroy/" + session, "");
+    assertEquals("v", api.get("kv/recreated?raw"));
+
+    reaper.tick(Duration.ofMinutes(1).toMillis());
+    Path locks = Place.of(api.namespace(), "consul-locks");
+    Http.await(
+        "the orphaned lock is removed",
+        () -> ledger.local().tree().find(locks).children().keySet().equals(Set.of("recreated")));
+  }
+
+  private long submit(Change change) {
+    return ((Reply.Done) ledger.submit(new Command.Transact(List.of(), List.of(change))).join())
+        .revision();
+  }
+
+  private String holder(String key) {
+    return api.json("kv/" + key).getString("[0].Session");
+  }
+}
