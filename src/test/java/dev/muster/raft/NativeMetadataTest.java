@@ -135,6 +135,7 @@ class NativeMetadataTest {
                 .toList();
     assertFalse(types.size() < 50, types.toString());
     needed.addAll(types);
+    needed.add("[Ldev.muster.protocol.consul.kv.TxnRoutes$TxnOperation;");
   }
 
   private static boolean isReflectedOn(JavaClass type) {
@@ -150,7 +151,7 @@ class NativeMetadataTest {
   private static boolean isApi(JavaClass type) {
     return type.getPackageName()
         .matches(
-            "dev\\.muster\\.(protocol\\.rest|service(?!\\.znode)|backup|config\\.(transfer|effective)).*");
+            "dev\\.muster\\.(protocol(?!\\.(zookeeper|dns|http))|service(?!\\.znode)|backup|config\\.(transfer|effective)).*");
   }
 
   /** Caffeine loads a cache class and an entry class by the features in use. */
