@@ -25,6 +25,20 @@ class AdapterSwitchesIT {
           "nacos", "/nacos/v1/ns/service/list");
 
   @Test
+  void nacosCanUseAnyFreePortBesideAFixedHttpPort(@TempDir Path data) throws IOException {
+    try (var node = new MusterProcess("n1", data.resolve("n1"), data.resolve("logs"))) {
+      node.set("muster.nacos.port", "0").start().awaitReady();
+
+      var client = new MusterClient(Duration.ofSeconds(60));
+      String metrics = client.get(node.uri(), "/q/metrics").expect(200).text();
+      for (int port : new int[] {0, node.httpPort()}) {
+        assertTrue(
+            metrics.contains("http_server_bytes_read_count{server_port=\"" + port + "\""), metrics);
+      }
+    }
+  }
+
+  @Test
   void disabledAdaptersServeNothingAndNameTheirSetting(@TempDir Path data) throws IOException {
     try (var node = new MusterProcess("n1", data.resolve("n1"), data.resolve("logs"))) {
       int grpcPort = Ports.free();
