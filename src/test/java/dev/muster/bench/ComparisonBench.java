@@ -53,7 +53,7 @@ public final class ComparisonBench {
       results.put("Reads/s", rate(wrk, cluster, Request.get(item), WARM_SECONDS / 4));
       cluster.registerListed(LISTED_INSTANCES);
       results.put("Instance lists/s", rate(wrk, cluster, cluster.instances(), WARM_SECONDS / 5));
-      results.put("Registrations/s", rate(wrk, cluster, cluster.registration(), WARM_SECONDS / 5));
+      results.put("Registrations/s", rate(wrk, cluster, cluster.registration(), WARM_SECONDS / 10));
       results.put(
           "Failover, ms",
           Failover.gapMillis(cluster.followers(), cluster.items(), cluster.leader()::kill));

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Three running servers of Muster or Consul, and their equivalent requests.
@@ -50,7 +49,7 @@ record HttpCluster(
     MusterCluster cluster = new MusterCluster(3, directory, directory).jvm(jvmOptions).start();
     Node leader = Node.of(cluster.leader());
     String namespace = Instances.NAMESPACE;
-    HTTP.putJson(leader.uri, namespace, Map.of()).expect(201);
+    new Instances(List.of(leader.uri), HTTP).createNamespace();
     return new HttpCluster(
         cluster.nodes().stream().map(Node::of).toList(),
         leader,
