@@ -29,8 +29,13 @@ class PackageIT {
             + release
             + "/bin/muster\" .");
     assertEquals("muster " + Version.CURRENT + "\n", shell("./muster --version"));
+    shell("cd 'my apps'/" + release + " && jvm/launch lib/quarkus-run.jar");
     try {
       serve("first");
+      assertTrue(
+          Files.readString(Path.of("/proc", Long.toString(node.pid()), "maps"))
+              .contains("/cache/server.jsa"),
+          "The JVM maps the startup cache.");
       shell(
           "./muster namespace create shop; printf 'a: 1' | ./muster config put a.yaml -; ./muster backup save saved; printf 'a: 2' | ./muster config put a.yaml -");
       assertTrue(shell("./muster restore namespace shop saved || [ $? = 3 ]").contains("-a: 2"));

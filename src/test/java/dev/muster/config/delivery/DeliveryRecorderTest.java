@@ -223,7 +223,7 @@ class DeliveryRecorderTest {
     for (int i = 0; i < 2_000; i++) {
       DeliveryRecorder node = random.nextBoolean() ? one : two;
       String client = "c-" + random.nextInt(150);
-      long revision = 7 + random.nextInt(3);
+      long revision = 7L + random.nextInt(3);
       clockMillis += random.nextInt(2);
       if (random.nextBoolean()) {
         node.sent("n", "a/x", client, 1, revision);
