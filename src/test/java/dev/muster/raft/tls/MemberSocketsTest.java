@@ -71,7 +71,6 @@ class MemberSocketsTest {
       try (ServerSocket server = new MemberSockets(credentials).createServerSocket("test")) {
         server.bind(address);
         assertEquals(port, server.getLocalPort());
-        Thread.yield(); // Lets the listener block in accept.
       }
     }
   }
