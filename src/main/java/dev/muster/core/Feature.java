@@ -1,12 +1,18 @@
 package dev.muster.core;
 
 /**
- * Behaviour that all nodes switch on at one position of the log, because versions that decide alike
- * must decide alike about every entry. The numbers are for ever.
+ * Replicated behavior that all members switch on at the same log position. The leader enables a
+ * feature once every member has announced that it supports it. The numbers are permanent.
  */
 public enum Feature {
   /** The rules of the first release. The first leader of a cluster enables it. */
-  BASELINE(1);
+  BASELINE(1),
+
+  /** Deletions, health changes, sign-ins and leader tasks are accepted at the data budget. */
+  BUDGET_RESERVE(2),
+
+  /** Stored data that follows other products' rules, such as Consul's nodes and longer metadata. */
+  EXTENDED_CATALOG(3);
 
   private final int number;
 
