@@ -111,7 +111,6 @@ class LedgerProducer {
 
     void close() {
       duties.close();
-      heartbeats.close();
       ledger.close();
     }
   }

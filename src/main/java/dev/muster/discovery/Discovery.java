@@ -95,7 +95,7 @@ public final class Discovery {
         () ->
             registration.presence() instanceof Presence.Bound bound
                 ? sessions
-                    .authenticate(bound.session(), bound.secret())
+                    .keepAlive(bound.session(), bound.secret())
                     .thenCompose(session -> register(key, registration, session, ledger.local()))
                 : register(key, registration, null, ledger.local()));
   }
@@ -129,24 +129,22 @@ public final class Discovery {
   }
 
   /**
-   * The instance is alive. Nothing enters the log. An instance that this node does not know may
-   * have registered on another node a moment ago: a fresh read decides.
+   * Renews the instance's lease without writing to the Raft log.
+   *
+   * <p>Fails if a linearizable read does not find the instance. A local read is not enough: it may
+   * have just registered on another node.
    */
   public CompletableFuture<Renewed> renew(InstanceKey key) {
-    State state = ledger.local();
-    Node node = state.tree().find(key.path());
-    if (node != null) {
-      return renew(key, node, state);
-    }
-    return ledger
-        .fresh()
-        .thenCompose(
-            fresh -> {
-              Node registered = fresh.tree().find(key.path());
-              return registered == null
-                  ? CompletableFuture.failedFuture(missing(key, fresh))
-                  : renew(key, registered, fresh);
-            });
+    return RetryLoop.run(
+        DiscoveryLimits.ATTEMPTS_MAX,
+        () -> DiscoveryException.contention(key),
+        () -> {
+          State state = ledger.local();
+          Node node = state.tree().find(key.path());
+          return node != null
+              ? renew(key, node, state)
+              : ledger.confirmed().thenCompose(current -> renew(key, current));
+        });
   }
 
   /**
@@ -299,8 +297,14 @@ public final class Discovery {
     var attributes =
         registration.attributes(node, node.attributes(), state, clockMillis.getAsLong());
     boolean sameAttributes = attributes.equals(node.attributes());
+    // The lease is renewed before the write, so that a failed renewal means that nothing was done.
+    CompletableFuture<State> renewal =
+        session != null && registration.presence() instanceof Presence.Lease
+            ? heartbeats.renew(session).thenApply(recorded -> ledger.local())
+            : null;
     if (node.data().equals(data) && (!registration.setsStatus() || sameAttributes)) {
-      return confirmUnchanged(key, node, session);
+      return (renewal == null ? ledger.confirmed() : renewal)
+          .thenApply(current -> ifUnchanged(key, node, session, current));
     }
     List<Guard> guards = new ArrayList<>();
     guards.add(new Guard.Created(key.path(), node.stat().createdRevision()));
@@ -313,15 +317,15 @@ public final class Discovery {
         sameAttributes
             ? new Change.SetData(key.path(), data)
             : new Change.Put(key.path(), data, attributes);
-    return ledger
-        .submit(new Command.Transact(guards, List.of(change)))
+    return (renewal == null ? CompletableFuture.completedFuture(state) : renewal)
+        .thenCompose(renewed -> ledger.submit(new Command.Transact(guards, List.of(change))))
         .thenApply(
             reply -> {
               if (!(reply instanceof Reply.Done done)) {
                 DiscoveryException.throwUnlessConflict((Reply.Refused) reply);
                 return null;
               }
-              return renewed(key, session, done.revision(), done.revision());
+              return registered(key, false, session, done.revision(), done.revision());
             });
   }
 
@@ -329,26 +333,13 @@ public final class Discovery {
    * Completes an identical registration without writing to the Raft log. Yields null if a
    * linearizable read shows that the instance has changed or expired, because this node may lag.
    */
-  private CompletableFuture<@Nullable Registered> confirmUnchanged(
-      InstanceKey key, Node node, @Nullable Session session) {
+  private static @Nullable Registered ifUnchanged(
+      InstanceKey key, Node node, @Nullable Session session, State linearizable) {
     long modified = node.stat().modifiedRevision();
-    return ledger
-        .confirmed()
-        .thenApply(
-            state -> {
-              Node current = state.tree().find(key.path());
-              return current != null && current.stat().modifiedRevision() == modified
-                  ? renewed(key, session, modified, state.revision())
-                  : null;
-            });
-  }
-
-  private Registered renewed(
-      InstanceKey key, @Nullable Session session, long modified, long revision) {
-    if (session != null) {
-      heartbeats.heard(session.id());
-    }
-    return registered(key, false, session, modified, revision);
+    Node current = linearizable.tree().find(key.path());
+    return current != null && current.stat().modifiedRevision() == modified
+        ? registered(key, false, session, modified, linearizable.revision())
+        : null;
   }
 
   /** Both commands are under way at once: a registration costs one round of the log. */
@@ -389,9 +380,6 @@ public final class Discovery {
                 return null;
               }
               endOwnSession(start.before, start.state);
-              if (bound != null) {
-                heartbeats.heard(bound.id());
-              }
               return registered(
                   start.key, start.before == null, bound, done.revision(), done.revision());
             });
@@ -406,7 +394,15 @@ public final class Discovery {
         : DiscoveryException.unknownNamespace(key.namespace());
   }
 
-  private CompletableFuture<Renewed> renew(InstanceKey key, Node node, State state) {
+  private CompletableFuture<@Nullable Renewed> renew(InstanceKey key, State linearizable) {
+    Node node = linearizable.tree().find(key.path());
+    return node == null
+        ? CompletableFuture.failedFuture(missing(key, linearizable))
+        : renew(key, node, linearizable);
+  }
+
+  /** Yields null if the instance has meanwhile registered with another lease. */
+  private CompletableFuture<@Nullable Renewed> renew(InstanceKey key, Node node, State state) {
     Session session = sessionOf(node, state);
     if (session == null) {
       return CompletableFuture.failedFuture(DiscoveryException.noLease(key, "it is persistent"));
@@ -416,12 +412,19 @@ public final class Discovery {
           DiscoveryException.noLease(
               key, "keep session " + SessionId.format(session.id()) + " alive instead"));
     }
-    return CompletableFuture.completedFuture(session)
+    return heartbeats
+        .renew(session)
         .thenApply(
-            alive -> {
-              sessions.heard(alive.id());
-              return new Renewed(
-                  key, alive.id(), alive.ttlMillis(), node.stat().modifiedRevision());
+            recorded -> {
+              State now = ledger.local();
+              Node current = now == state ? node : now.tree().find(key.path());
+              if (current == null) {
+                throw missing(key, now);
+              }
+              return Lapse.isOf(current, session.id())
+                  ? new Renewed(
+                      key, session.id(), session.ttlMillis(), current.stat().modifiedRevision())
+                  : null;
             });
   }
 

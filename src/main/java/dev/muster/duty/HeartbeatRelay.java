@@ -1,64 +1,102 @@
 package dev.muster.duty;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import dev.muster.core.Session;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.Peers;
+import dev.muster.ledger.UnansweredException;
+import dev.muster.ledger.UnavailableException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import org.jboss.logging.Logger;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Carries heartbeats to the leader: whatever this node heard within a fifth of a second goes in one
- * message, or in a few if these are very many sessions. What was heard while nobody leads is kept
- * for the one who will.
+ * Sends renewals to the leader in batches, and acknowledges those that it has recorded. One batch
+ * is in flight at a time, and the renewals that arrive meanwhile form the next.
+ *
+ * <p>The leader responds only after a linearizable read shows that it still holds the leader tasks.
+ * Any successor therefore starts after the renewal was sent, and gives the session a full TTL.
+ *
+ * <p>A request is a list of session ids. A response is the leader's revision, followed by the ids
+ * that it did not record.
  */
-public final class HeartbeatRelay implements Heartbeats, AutoCloseable {
-  static final long FLUSH_MILLIS = 200;
-  static final int IDS_PER_MESSAGE_MAX = 4_096;
-  private static final Logger LOG = Logger.getLogger(HeartbeatRelay.class);
+public final class HeartbeatRelay implements Heartbeats {
+  static final int BATCH_MAX = Peers.QUESTION_BYTES_MAX / Long.BYTES;
+
+  /** A renewal is retried for a third of its TTL, within these bounds, so it outlasts elections. */
+  static final long PATIENCE_MILLIS_MIN = 1_000;
+
+  static final long PATIENCE_MILLIS_MAX = 5_000;
+
+  /** A node that has known no leader for this long stops retrying, so that clients move on. */
+  static final long LEADERLESS_MILLIS_MAX = 3_000;
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+  private static final long RETRY_MILLIS = 25;
+  private static final long NOT_LEADER = -1;
+
+  private record Renewal(long session, long deadlineMillis, CompletableFuture<Void> result) {}
 
   private final Ledger ledger;
   private final Peers peers;
   private final SessionExpiry expiry;
-  private final Set<Long> heard = ConcurrentHashMap.newKeySet();
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread created = new Thread(task, "muster-heartbeats");
-            created.setDaemon(true);
-            return created;
-          });
+  private final LongSupplier clockMillis;
+  private final Executor retries;
+
+  /** Guarded by this, as is {@link #sending}. */
+  private final Deque<Renewal> queue = new ArrayDeque<>();
+
+  private boolean sending;
+  private volatile long leaderlessSinceMillis = Long.MAX_VALUE;
 
   public HeartbeatRelay(Ledger ledger, Peers peers, SessionExpiry expiry) {
+    this(
+        ledger,
+        peers,
+        expiry,
+        () -> System.nanoTime() / 1_000_000,
+        CompletableFuture.delayedExecutor(RETRY_MILLIS, MILLISECONDS, Runnable::run));
+  }
+
+  HeartbeatRelay(
+      Ledger ledger,
+      Peers peers,
+      SessionExpiry expiry,
+      LongSupplier clockMillis,
+      Executor retries) {
     this.ledger = ledger;
     this.peers = peers;
     this.expiry = expiry;
+    this.clockMillis = clockMillis;
+    this.retries = retries;
   }
 
+  /** Starts recording the renewals that members send to this node. */
   public void start() {
-    listen();
-    var unused =
-        thread.scheduleWithFixedDelay(
-            this::flush, FLUSH_MILLIS, FLUSH_MILLIS, TimeUnit.MILLISECONDS);
-  }
-
-  void listen() {
-    peers.onMessage(Peers.Topic.HEARTBEATS, this::received);
+    peers.onQuestion(Peers.Topic.HEARTBEATS, this::respond);
+    // Older members send the same request as a message, and expect no response.
+    peers.onMessage(Peers.Topic.HEARTBEATS, message -> decode(message).forEach(expiry::heard));
   }
 
   @Override
-  public void heard(long session) {
-    // One that nobody opened, or that is over, must not be kept.
-    if (ledger.local().sessions().containsKey(session)) {
-      heard.add(session);
-    }
+  public CompletableFuture<Void> renew(Session session) {
+    long patience =
+        Math.max(PATIENCE_MILLIS_MIN, Math.min(session.ttlMillis() / 3, PATIENCE_MILLIS_MAX));
+    var renewal =
+        new Renewal(session.id(), clockMillis.getAsLong() + patience, new CompletableFuture<>());
+    enqueue(List.of(renewal));
+    return renewal.result;
   }
 
   @Override
@@ -67,41 +105,142 @@ public final class HeartbeatRelay implements Heartbeats, AutoCloseable {
     return known == null ? OptionalLong.empty() : expiry.millisLeft(known);
   }
 
-  private void received(byte[] message) {
-    ByteBuffer ids = ByteBuffer.wrap(message);
-    while (ids.remaining() >= Long.BYTES) {
-      expiry.heard(ids.getLong());
-    }
-  }
-
-  /** What is heard meanwhile waits for the next time, or one flush might never end. */
-  void flush() {
-    try {
-      heard.retainAll(ledger.local().sessions().keySet());
-      List<Long> ids = new ArrayList<>(heard);
-      for (int from = 0; from < ids.size(); from += IDS_PER_MESSAGE_MAX) {
-        List<Long> some = ids.subList(from, Math.min(ids.size(), from + IDS_PER_MESSAGE_MAX));
-        // First, so that a sign of life that comes while this is sent is carried again.
-        some.forEach(heard::remove);
-        ByteBuffer message = ByteBuffer.allocate(some.size() * Long.BYTES);
-        some.forEach(message::putLong);
-        if (!peers.toLeader(Peers.Topic.HEARTBEATS, message.array())) {
-          heard.addAll(some);
-          return;
-        }
+  private void enqueue(List<Renewal> renewals) {
+    synchronized (this) {
+      queue.addAll(renewals);
+      if (sending) {
+        return;
       }
-    } catch (Throwable unexpected) { // an Error too: what is scheduled would not run again
-      LOG.error("Failed to forward heartbeats to the leader; retrying", unexpected);
+      sending = true;
+    }
+    sendQueued();
+  }
+
+  private void sendQueued() {
+    for (List<Renewal> next = nextBatch(); !next.isEmpty(); next = nextBatch()) {
+      List<Renewal> batch = next;
+      var response = CompletableFuture.completedFuture(batch).thenCompose(this::send);
+      boolean inFlight = !response.isDone();
+      if (inFlight) {
+        response = response.whenComplete((unrecorded, failure) -> sendQueued());
+      }
+      var unused = response.whenComplete((unrecorded, failure) -> settle(batch, unrecorded));
+      if (inFlight) {
+        return;
+      }
     }
   }
 
-  /** How many sessions were heard of and not told to the leader yet. */
-  int waiting() {
-    return heard.size();
+  private synchronized List<Renewal> nextBatch() {
+    List<Renewal> batch = new ArrayList<>();
+    while (batch.size() < BATCH_MAX && !queue.isEmpty()) {
+      batch.add(queue.remove());
+    }
+    sending = !batch.isEmpty();
+    return batch;
   }
 
-  @Override
-  public void close() {
-    thread.shutdownNow();
+  /** Yields the ids that were not recorded, once this node has caught up with the leader. */
+  private CompletableFuture<Set<Long>> send(List<Renewal> batch) {
+    String leader = ledger.status().leader();
+    if (leader == null) {
+      leaderlessSinceMillis = Math.min(leaderlessSinceMillis, clockMillis.getAsLong());
+      throw unconfirmed();
+    }
+    leaderlessSinceMillis = Long.MAX_VALUE;
+    byte[] request = encode(batch.stream().map(Renewal::session).toList());
+    return peers
+        .ask(leader, Peers.Topic.HEARTBEATS, request, TIMEOUT)
+        .exceptionallyCompose(failure -> sendToOlderLeader(request, failure))
+        .thenCompose(
+            response -> {
+              List<Long> values = decode(response);
+              if (values.get(0) == NOT_LEADER) {
+                throw unconfirmed();
+              }
+              return ledger
+                  .at(values.get(0))
+                  .orTimeout(TIMEOUT.toMillis(), MILLISECONDS)
+                  .thenApply(state -> Set.copyOf(values.subList(1, values.size())));
+            });
+  }
+
+  /** During a rolling upgrade, the leader may be of a version that cannot confirm renewals. */
+  private CompletableFuture<byte[]> sendToOlderLeader(byte[] request, Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (cause instanceof UnansweredException unanswered
+        && unanswered.reason() == UnansweredException.Reason.NOT_UNDERSTOOD
+        && peers.toLeader(Peers.Topic.HEARTBEATS, request)) {
+      return ledger
+          .confirmed()
+          .orTimeout(TIMEOUT.toMillis(), MILLISECONDS)
+          .thenApply(state -> encode(List.of(state.revision())));
+    }
+    throw unconfirmed();
+  }
+
+  /**
+   * Completes or retries each renewal of a batch.
+   *
+   * @param unrecorded null if no leader confirmed the batch
+   */
+  private void settle(List<Renewal> batch, @Nullable Set<Long> unrecorded) {
+    long now = clockMillis.getAsLong();
+    boolean cutOff = leaderlessSinceMillis <= now - LEADERLESS_MILLIS_MAX;
+    List<Renewal> again = new ArrayList<>();
+    for (Renewal renewal : batch) {
+      // A session that exists but was not recorded is being closed. A retry finds it gone.
+      if (unrecorded != null
+          && !(unrecorded.contains(renewal.session)
+              && ledger.local().sessions().containsKey(renewal.session))) {
+        renewal.result.complete(null);
+      } else if (cutOff || now >= renewal.deadlineMillis) {
+        renewal.result.completeExceptionally(unconfirmed());
+      } else {
+        again.add(renewal);
+      }
+    }
+    if (!again.isEmpty()) {
+      retries.execute(() -> enqueue(again));
+    }
+  }
+
+  /** Handles a batch on the leader. */
+  private CompletableFuture<byte[]> respond(byte[] request) {
+    Tenure tenure = expiry.tenure();
+    if (tenure == null) {
+      return CompletableFuture.completedFuture(encode(List.of(NOT_LEADER)));
+    }
+    List<Long> response = new ArrayList<>(List.of(NOT_LEADER));
+    response.addAll(expiry.heardAll(decode(request)));
+    return ledger
+        .confirmed()
+        .handle(
+            (state, failure) -> {
+              if (failure == null && tenure.isCurrent(state)) {
+                response.set(0, state.revision());
+              }
+              return encode(response);
+            });
+  }
+
+  private static byte[] encode(List<Long> values) {
+    ByteBuffer bytes = ByteBuffer.allocate(values.size() * Long.BYTES);
+    values.forEach(bytes::putLong);
+    return bytes.array();
+  }
+
+  private static List<Long> decode(byte[] message) {
+    List<Long> values = new ArrayList<>(message.length / Long.BYTES);
+    for (ByteBuffer bytes = ByteBuffer.wrap(message); bytes.remaining() >= Long.BYTES; ) {
+      values.add(bytes.getLong());
+    }
+    return values;
+  }
+
+  private static UnavailableException unconfirmed() {
+    return new UnavailableException(
+        UnavailableException.Outcome.NOT_DONE,
+        "No leader confirmed the renewal. Retry, preferably on another node.");
   }
 }

@@ -1,24 +1,21 @@
 package dev.muster.duty;
 
+import dev.muster.core.Session;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 
-/**
- * Where signs of life of sessions go. They never enter the log: whichever node hears one tells the
- * leader, and the leader alone judges. Both methods return at once, from any thread, and never
- * throw.
- */
+/** Renews sessions in the leader's memory, without writing to the Raft log. Thread-safe. */
 public interface Heartbeats {
 
   /**
-   * A session has just been heard of. Best effort: a sign that is lost, or one for a session that
-   * is unknown, does nothing.
-   */
-  void heard(long sessionId);
-
-  /**
-   * How long until the session ends unless it is heard of again.
+   * Renews a session. Once the future completes, this node's state includes every write that was
+   * acknowledged before the call. If that state contains the session, it cannot expire until a full
+   * TTL after the call. Otherwise the session has ended.
    *
-   * @return unknown (empty) unless this node leads and knows the session
+   * <p>Fails with {@link dev.muster.ledger.UnavailableException} if no leader confirms in time.
    */
+  CompletableFuture<Void> renew(Session session);
+
+  /** Returns the time until the session expires, if this node is the leader and tracks it. */
   OptionalLong millisLeft(long sessionId);
 }

@@ -106,6 +106,9 @@ public final class SessionExpiry implements Duty {
     /** Over, or watched by another one of these. */
     boolean discarded;
 
+    /** A command that closes it may still commit, so heartbeats can no longer save it. */
+    boolean expired;
+
     Watched(Session session, long granularityMillis, long heardAt) {
       this.id = session.id();
       this.ttlMillis = session.ttlMillis();
@@ -174,25 +177,38 @@ public final class SessionExpiry implements Duty {
     lookedAt = 0;
   }
 
-  /** A session was heard of, here or on another node. Any thread. */
-  public synchronized void heard(long id) {
-    if (!holdsTenure) {
-      return;
-    }
-    Watched known = watched.get(id);
-    if (known == null) {
-      // One that nobody opened must not be kept.
-      Session session = ledger.local().sessions().get(id);
-      if (session == null) {
-        return;
+  /** Returns the claim under which this node records heartbeats, or null if it has none. */
+  synchronized @Nullable Tenure tenure() {
+    return holdsTenure ? tenure : null;
+  }
+
+  /** Records heartbeats, and returns the sessions that were not renewed. */
+  synchronized List<Long> heardAll(List<Long> ids) {
+    List<Long> unrecorded = new ArrayList<>();
+    for (Long id : ids) {
+      if (!heard(id)) {
+        unrecorded.add(id);
       }
-      known = watch(session, latestNow());
-    } else if (known.keptUntil > 0) {
-      // Its deadline is that of the silence that is over.
-      known.discarded = true;
+    }
+    return unrecorded;
+  }
+
+  /**
+   * Records a heartbeat. Returns false if this node does not lead, or the session is unknown or
+   * being closed. Thread-safe.
+   */
+  public synchronized boolean heard(long id) {
+    Watched known = watched.get(id);
+    if (!holdsTenure || (known != null && known.expired)) {
+      return false;
+    }
+    if (known == null || known.keptUntil > 0) {
       Session session = ledger.local().sessions().get(id);
       if (session == null) {
-        return;
+        return false;
+      }
+      if (known != null) {
+        known.discarded = true; // Its place in the queue belongs to the silence that just ended.
       }
       known = watch(session, latestNow());
     }
@@ -201,6 +217,7 @@ public final class SessionExpiry implements Duty {
       known.isNews = false;
       reprieve.heard(id);
     }
+    return true;
   }
 
   /**
@@ -353,6 +370,7 @@ public final class SessionExpiry implements Duty {
       if (!each.discarded && nowMillis <= each.endsAt()) {
         enqueue(each);
       } else if (!each.discarded) {
+        each.expired = true;
         silent.add(each);
       }
     }
@@ -365,6 +383,9 @@ public final class SessionExpiry implements Duty {
   private boolean isKept(Watched each, Session session) {
     if (nowMillis <= each.endsAt()) {
       return true;
+    }
+    if (each.expired) {
+      return false;
     }
     long millis;
     try {

@@ -43,6 +43,12 @@ public record Tenure(long claimedRevision) {
             new Change.Put(PATH, Bytes.utf8(claim), Change.attributes(Map.of()))));
   }
 
+  /** Returns whether no other claim has been made up to this state. */
+  boolean isCurrent(State state) {
+    Node claim = state.tree().find(PATH);
+    return claim != null && claim.stat().modifiedRevision() == claimedRevision;
+  }
+
   /** Holds as long as nobody else has claimed. */
   public Guard fence() {
     return new Guard.Modified(PATH, claimedRevision);

@@ -89,29 +89,24 @@ public final class Sessions {
     return new Command.OpenSession(id, ttlMillis, owner, secret);
   }
 
-  /** Renews the session without writing to the Raft log. */
+  /** Authenticates and {@linkplain #renew renews} the session. */
   public CompletableFuture<Session> keepAlive(long id, String secret) {
     return authenticate(id, secret)
-        .thenApply(
-            session -> {
-              heard(id);
-              return session;
-            });
+        .thenCompose(heartbeats::renew)
+        .thenApply(recorded -> find(ledger.local(), id));
   }
 
   /**
-   * Forwards a heartbeat to the leader.
-   *
-   * @throws UnavailableException if no leader is known, so that the client does not assume the
-   *     session was renewed
+   * Renews a session that this node has seen, without writing to the Raft log. Yields false if it
+   * has ended, and fails with {@link UnavailableException} if no leader confirms the renewal.
    */
-  public void heard(long id) {
-    if (ledger.status().leader() == null) {
-      throw new UnavailableException(
-          UnavailableException.Outcome.NOT_DONE,
-          "The session cannot be renewed because this node has no known leader.");
-    }
-    heartbeats.heard(id);
+  public CompletableFuture<Boolean> renew(long id) {
+    Session session = ledger.local().sessions().get(id);
+    return session == null
+        ? CompletableFuture.completedFuture(false)
+        : heartbeats
+            .renew(session)
+            .thenApply(recorded -> ledger.local().sessions().containsKey(id));
   }
 
   /** Ends the session and deletes the nodes that it owns. */

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Twenty contenders, or fifty with {@code -Psoak}, fight for five locks, three elections and two
  * semaphores of three real processes while those are killed, stopped and started again. Never are
  * there two holders of one token; what is written behind a fence lands while its token holds or not
- * at all; the queue is fair; and in the end nobody waits for a dead one.
+ * at all; the queue is fair; and in the end nobody waits for a dead one. Other clients check that no
+ * acknowledged renewal is lost.
  *
  * <p>Each fault is injected once, in an order set by {@code -Dmuster.seed}. With {@code -Psoak},
  * random faults follow for {@code -Dmuster.soak.minutes} (10).
@@ -30,6 +31,7 @@ class ContentionIT {
   private static final int CONTENDERS = Soak.times(20, 50);
   private static final int GRANTS_BEFORE = Soak.times(10, 100);
   private static final int GRANTS_OF_CONTROL = 300;
+  private static final int RENEWALS_CHECKED = 20;
 
   /** On a machine that is busy with other tests. */
   private static final Duration GRANTS_WITHIN = Duration.ofMinutes(2);
@@ -90,6 +92,21 @@ class ContentionIT {
     }
   }
 
+  @Test
+  void detectsAServerThatAcknowledgesRenewalsBeforeRecordingThem() throws Exception {
+    Path control = ControlBuild.with("dev.muster.duty.HeartbeatRelay", data);
+    try (MusterCluster cluster = new MusterCluster(1, data, logs)) {
+      cluster.nodes().forEach(node -> node.build(control));
+      cluster.start();
+      try (LateRenewals renewals = new LateRenewals(cluster.uris(), seed)) {
+        Await.until(
+            GRANTS_WITHIN,
+            () -> "the checker finds a lost renewal",
+            () -> !renewals.checker.violations().isEmpty());
+      }
+    }
+  }
+
   private interface Strikes {
     void on(Nemesis nemesis) throws Exception;
   }
@@ -98,7 +115,8 @@ class ContentionIT {
     try (MusterCluster cluster = new MusterCluster(3, data, logs)) {
       cluster.nodes().forEach(node -> node.set("muster.data.snapshot-log-bytes", "1000000"));
       cluster.start();
-      try (Contention fight = new Contention(cluster.uris())) {
+      try (Contention fight = new Contention(cluster.uris());
+          LateRenewals renewals = new LateRenewals(cluster.uris(), seed)) {
         fight.start(CONTENDERS, seed);
         fight.awaitProgress(GRANTS_BEFORE, GRANTS_WITHIN);
         Nemesis nemesis = new Nemesis(cluster, fight, seed);
@@ -108,6 +126,12 @@ class ContentionIT {
           strikes.on(nemesis);
           fight.finish();
           violations.addAll(fight.violations());
+          Await.until(
+              GRANTS_WITHIN,
+              () -> "enough renewed leases have expired",
+              () -> renewals.checker.checked() >= RENEWALS_CHECKED);
+          renewals.stop();
+          violations.addAll(renewals.checker.violations());
           Set<String> digests = cluster.digests();
           if (digests.size() != 1) {
             violations.add("the replicas differ: " + digests);

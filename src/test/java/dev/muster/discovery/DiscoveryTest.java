@@ -45,7 +45,7 @@ class DiscoveryTest {
 
   private final LocalLedger local = new LocalLedger();
   private final InterleavedLedger ledger = new InterleavedLedger(local);
-  private final MemoryHeartbeats heartbeats = new MemoryHeartbeats();
+  private final MemoryHeartbeats heartbeats = new MemoryHeartbeats(ledger::catchUp);
   private final Sessions sessions = new Sessions(ledger, heartbeats);
   private final Discovery discovery =
       new Discovery(ledger, sessions, heartbeats, AddressPolicy.NONE, () -> 0);
@@ -213,6 +213,16 @@ class DiscoveryTest {
     assertTrue(second.created());
     assertNotEquals(first.session(), second.session());
     assertEquals(new Life.Ephemeral(second.session()), node().stat().life());
+  }
+
+  @Test
+  void aLaggingNodeDoesNotAcknowledgeAHeartbeatOfARemovedInstance() {
+    get(discovery.register(KEY, REGISTRATION));
+    ledger.lag();
+    get(other.deregister(KEY, null));
+
+    Throwable failure = get(discovery.renew(KEY).handle((renewed, error) -> error));
+    assertEquals(DiscoveryException.unknownInstance(KEY).getMessage(), failure.getCause().getMessage());
   }
 
   @Test

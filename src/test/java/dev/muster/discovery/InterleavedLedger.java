@@ -34,6 +34,10 @@ final class InterleavedLedger extends ForwardingLedger {
     stale = super.local();
   }
 
+  void catchUp() {
+    stale = null;
+  }
+
   List<Command> submitted() {
     return List.copyOf(submitted);
   }

@@ -1,5 +1,6 @@
 package dev.muster.duty;
 
+import java.util.Objects;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -62,7 +63,6 @@ class DutiesClusterTest {
 
     void close() {
       duties.close();
-      heartbeats.close();
       ledger.close();
     }
   }
@@ -124,7 +124,7 @@ class DutiesClusterTest {
   private void heartbeatThrough(Member member) {
     var unused =
         client.scheduleAtFixedRate(
-            () -> alive.forEach(member.heartbeats::heard), 0, 200, TimeUnit.MILLISECONDS);
+            () -> alive.stream().map(member.ledger.local().sessions()::get).filter(Objects::nonNull).forEach(member.heartbeats::renew), 0, 200, TimeUnit.MILLISECONDS);
   }
 
   private String leader() {

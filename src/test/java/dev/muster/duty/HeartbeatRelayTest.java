@@ -1,135 +1,221 @@
 package dev.muster.duty;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Command;
+import dev.muster.core.Reply;
 import dev.muster.ledger.LocalLedger;
 import dev.muster.ledger.MemoryPeers;
-import java.nio.ByteBuffer;
+import dev.muster.ledger.Peers;
+import dev.muster.ledger.UnansweredException;
+import dev.muster.ledger.UnavailableException;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+/** The follower n2 renews session 1 on the leader n1. */
 class HeartbeatRelayTest {
+  private static final long TTL = 15_000;
+
   private final LocalLedger log = new LocalLedger(() -> 1_000, Runnable::run);
-  private final LeadingLedger ledger = new LeadingLedger(log, "n1");
-  private final SessionExpiry expiry = new SessionExpiry(ledger);
+  private final LeadingLedger n1 = new LeadingLedger(log, "n1");
+  private final LeadingLedger n2 = new LeadingLedger(log, "n2");
+  private final SessionExpiry expiry = new SessionExpiry(n1);
   private final Network network = new Network();
-  private final HeartbeatRelay leader = new HeartbeatRelay(ledger, network, expiry);
+  private final Queue<Runnable> retries = new ArrayDeque<>();
+  private long now;
+  private final HeartbeatRelay leader = new HeartbeatRelay(n1, network, expiry);
   private final HeartbeatRelay follower =
-      new HeartbeatRelay(ledger, network, new SessionExpiry(ledger));
+      new HeartbeatRelay(n2, network, new SessionExpiry(n2), () -> now, retries::add);
+
+  @BeforeEach
+  void start() {
+    n2.leads("n1", 1);
+    n1.open(1, TTL);
+    leader.start();
+    expiry.begin(claim("n1"));
+    expiry.tick(0);
+  }
 
   @AfterEach
   void close() {
-    leader.close();
-    follower.close();
     log.close();
   }
 
   @Test
-  void whatAnotherNodeHearsReachesTheLeader() {
-    leader.listen();
-    ledger.open(1, 2_000);
-    expiry.begin(new Tenure(1));
-    expiry.tick(0);
-    expiry.tick(1_500);
+  void acknowledgesOnceTheLeaderHasRecordedTheRenewal() {
+    expiry.tick(TTL - 500);
+    long revision = log.local().revision();
+    CompletableFuture<Void> renewal = renew(1);
+    assertFalse(renewal.isDone());
     assertEquals(OptionalLong.of(500), leader.millisLeft(1));
-    follower.heard(1);
-    follower.heard(1);
-    follower.flush();
-    assertEquals(List.of(8), network.sizes);
-    assertEquals(OptionalLong.of(2_000), leader.millisLeft(1));
+
+    network.deliver();
+    assertAcknowledged(renewal);
+    assertEquals(OptionalLong.of(TTL), leader.millisLeft(1));
     assertEquals(OptionalLong.empty(), follower.millisLeft(1));
-    assertEquals(OptionalLong.empty(), leader.millisLeft(2));
+    assertEquals(revision, log.local().revision());
   }
 
   @Test
-  void whatNobodyOpenedIsNotKept() {
-    network.leading = false;
-    for (long id = 1; id < 1_000; id++) {
-      follower.heard(id);
+  void waitsForAnExpiryInFlightAndReportsTheSessionGone() {
+    n1.slow();
+    expiry.tick(TTL + 250);
+    expiry.tick(TTL + 500);
+    assertEquals(1, n1.closes().size());
+
+    CompletableFuture<Void> renewal = renew(1);
+    network.deliver();
+    assertFalse(renewal.isDone());
+    n1.arrive();
+    retry();
+    assertTrue(renewal.isDone() && !renewal.isCompletedExceptionally());
+    assertNull(log.local().sessions().get(1L));
+  }
+
+  @Test
+  void aDeposedLeaderCannotAcknowledge() {
+    claim("n3");
+    CompletableFuture<Void> renewal = renew(1);
+    network.deliver();
+    assertFalse(renewal.isDone());
+    now += TTL / 3;
+    retry();
+    assertUnavailable(renewal);
+  }
+
+  @Test
+  void aPartitionedFollowerCannotAcknowledge() {
+    network.failure = UnansweredException.Reason.TIMEOUT;
+    CompletableFuture<Void> renewal = renew(1);
+    now += TTL / 3;
+    network.deliver();
+    assertUnavailable(renewal);
+  }
+
+  @Test
+  void waitsThroughAnElection() {
+    expiry.end();
+    n2.leads(null, 2);
+    CompletableFuture<Void> renewal = renew(1);
+    n2.leads("n1", 2);
+    retry();
+    assertFalse(renewal.isDone(), "the new leader has not claimed its tasks");
+    expiry.begin(claim("n1"));
+    retry();
+    assertAcknowledged(renewal);
+  }
+
+  @Test
+  void failsAtOnceOnANodeThatHasLongKnownNoLeader() {
+    n2.leads(null, 2);
+    assertFalse(renew(1).isDone());
+    now += HeartbeatRelay.LEADERLESS_MILLIS_MAX;
+    assertUnavailable(renew(1));
+  }
+
+  @Test
+  void renewalsThatArriveDuringABatchShareTheNextOnes() {
+    List<CompletableFuture<Void>> renewals = new ArrayList<>();
+    for (int i = 0; i < HeartbeatRelay.BATCH_MAX + 3; i++) {
+      renewals.add(renew(1));
     }
-    assertEquals(0, follower.waiting());
+    network.deliver();
+    assertEquals(List.of(1, HeartbeatRelay.BATCH_MAX, 2), network.batchSizes);
+    renewals.forEach(this::assertAcknowledged);
   }
 
   @Test
-  void whatIsHeardWhileNobodyLeadsIsKeptForTheNextLeader() {
-    network.leading = false;
-    ledger.open(1, 2_000);
-    follower.heard(1);
-    follower.flush();
-    assertEquals(1, follower.waiting());
-    network.leading = true;
-    follower.flush();
-    assertEquals(List.of(8), network.sizes);
-    assertEquals(0, follower.waiting());
+  void sendsAMessageToALeaderOfTheLastRelease() {
+    network.failure = UnansweredException.Reason.NOT_UNDERSTOOD;
+    expiry.tick(TTL - 500);
+    CompletableFuture<Void> renewal = renew(1);
+    network.deliver();
+    assertAcknowledged(renewal);
+    assertEquals(OptionalLong.of(TTL), leader.millisLeft(1));
   }
 
   @Test
-  void whatEndedMeanwhileIsForgotten() {
-    ledger.open(1, 2_000);
-    follower.heard(1);
-    ledger.done(new Command.CloseSessions(List.of(), List.of(1L)));
-    follower.flush();
-    assertEquals(0, follower.waiting());
-    assertEquals(List.of(), network.sizes);
+  void ignoresMalformedMessagesAndUnknownSessions() {
+    network.toLeader(Peers.Topic.HEARTBEATS, new byte[] {1, 2, 3});
+    network.toLeader(Peers.Topic.HEARTBEATS, new byte[] {0, 0, 0, 0, 0, 0, 0, 5, 0});
+    assertEquals(1, expiry.known());
   }
 
-  @Test
-  void manySessionsAreFewMessages() {
-    for (long id = 1; id <= HeartbeatRelay.IDS_PER_MESSAGE_MAX + 1; id++) {
-      ledger.open(id, 2_000);
-      follower.heard(id);
-    }
-    follower.flush();
-    assertEquals(List.of(8 * HeartbeatRelay.IDS_PER_MESSAGE_MAX, 8), network.sizes);
+  private CompletableFuture<Void> renew(long session) {
+    return follower.renew(log.local().sessions().get(session));
   }
 
-  @Test
-  void aFlushEndsHoweverManyAreHeardMeanwhile() {
-    ledger.open(1, 2_000);
-    network.whileSending = () -> follower.heard(1);
-    follower.heard(1);
-    follower.flush();
-    assertEquals(List.of(8), network.sizes);
-    assertEquals(1, follower.waiting());
+  private void retry() {
+    retries.remove().run();
+    network.deliver();
   }
 
-  @Test
-  void aMalformedMessageDoesNothing() {
-    leader.listen();
-    network.handler.accept(new byte[] {1, 2, 3});
-    network.handler.accept(ByteBuffer.allocate(9).putLong(5).array());
-    assertEquals(0, expiry.known());
+  private Tenure claim(String node) {
+    Reply reply = log.submitElsewhere(Tenure.claim(log.local(), node, 1));
+    return new Tenure(((Reply.Done) reply).revision());
   }
 
-  /** All nodes' messages reach whoever listens. */
+  private void assertAcknowledged(CompletableFuture<Void> renewal) {
+    assertTrue(renewal.isDone() && !renewal.isCompletedExceptionally(), renewal::toString);
+    assertTrue(log.local().sessions().containsKey(1L));
+  }
+
+  private static void assertUnavailable(CompletableFuture<Void> renewal) {
+    assertInstanceOf(
+        UnavailableException.class, renewal.handle((done, failure) -> failure).getNow(null));
+  }
+
+  /** Holds requests to n1 until the test delivers them. */
   private static final class Network extends MemoryPeers {
-    final List<Integer> sizes = new ArrayList<>();
-    boolean leading = true;
-    Consumer<byte[]> handler = message -> {};
-    Runnable whileSending = () -> {};
+    final List<Integer> batchSizes = new ArrayList<>();
+    private final Queue<CompletableFuture<Void>> inFlight = new ArrayDeque<>();
+    private Consumer<byte[]> messages;
+    UnansweredException.Reason failure;
 
     Network() {
       super("n1");
     }
 
-    @Override
-    public boolean toLeader(Topic topic, byte[] message) {
-      if (leading) {
-        sizes.add(message.length);
-        whileSending.run();
-        handler.accept(message);
+    void deliver() {
+      while (!inFlight.isEmpty()) {
+        inFlight.remove().complete(null);
       }
-      return leading;
     }
 
     @Override
-    public void onMessage(Topic topic, Consumer<byte[]> newHandler) {
-      handler = newHandler;
+    public CompletableFuture<byte[]> ask(
+        String node, Topic topic, byte[] request, Duration timeout) {
+      batchSizes.add(request.length / Long.BYTES);
+      var delivery = new CompletableFuture<Void>();
+      inFlight.add(delivery);
+      return delivery.thenCompose(
+          delivered ->
+              failure == null
+                  ? super.ask(node, topic, request, timeout)
+                  : CompletableFuture.failedFuture(new UnansweredException(node, failure)));
+    }
+
+    @Override
+    public boolean toLeader(Topic topic, byte[] message) {
+      messages.accept(message);
+      return true;
+    }
+
+    @Override
+    public void onMessage(Topic topic, Consumer<byte[]> handler) {
+      messages = handler;
     }
   }
 }

@@ -1,16 +1,38 @@
 package dev.muster.duty;
 
+import java.util.function.Supplier;
+import dev.muster.ledger.Ledger;
+import dev.muster.core.Session;
+import dev.muster.ledger.UnavailableException;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Remembers who was heard, and leads nothing. */
+/** Records renewals and never expires a session. */
 public final class MemoryHeartbeats implements Heartbeats {
   private final List<Long> heard = new CopyOnWriteArrayList<>();
+  private volatile boolean partitioned;
+  private final Runnable catchUp;
+
+  public MemoryHeartbeats() {
+    this(() -> {});
+  }
+
+  /** For a store that lags: like the real relay, a renewal makes it catch up. */
+  public MemoryHeartbeats(Runnable catchUp) {
+    this.catchUp = catchUp;
+  }
 
   @Override
-  public void heard(long sessionId) {
-    heard.add(sessionId);
+  public CompletableFuture<Void> renew(Session session) {
+    if (partitioned) {
+      return CompletableFuture.failedFuture(
+          new UnavailableException(UnavailableException.Outcome.NOT_DONE, "No leader."));
+    }
+    heard.add(session.id());
+    catchUp.run();
+    return CompletableFuture.completedFuture(null);
   }
 
   @Override
@@ -18,7 +40,12 @@ public final class MemoryHeartbeats implements Heartbeats {
     return OptionalLong.empty();
   }
 
-  /** In the order in which they were heard. */
+  /** Makes renewals fail, or succeed again. */
+  public void partition(boolean on) {
+    partitioned = on;
+  }
+
+  /** Returns the renewed sessions in order. */
   public List<Long> heard() {
     return List.copyOf(heard);
   }

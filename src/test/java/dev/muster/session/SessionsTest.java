@@ -62,9 +62,9 @@ class SessionsTest {
   }
 
   @Test
-  void aSignOfLifeThatNobodyCanHearIsNotAcknowledged() {
+  void aRenewalThatNoLeaderRecordsIsNotAcknowledged() {
     Sessions.Opened opened = get(sessions.open(5_000, "test"));
-    ledger.stall();
+    heartbeats.partition(true);
 
     CompletableFuture<?> unheard = sessions.keepAlive(opened.id(), opened.secret());
     ExecutionException failure =

@@ -28,9 +28,6 @@ import org.jspecify.annotations.Nullable;
 final class Connection implements ZnodeClient {
   private static final Logger LOG = Logger.getLogger(Connection.class);
 
-  /** The minimum interval between the session heartbeats forwarded for a client. */
-  private static final long TELL_MILLIS = 200;
-
   private final ServerContext server;
   private final NetSocket socket;
   private final Context context;
@@ -44,7 +41,9 @@ final class Connection implements ZnodeClient {
   private final ZnodeCaller caller;
   private volatile @Nullable ZnodeSession session;
   private volatile long heardAtMillis;
-  private long toldAtMillis;
+
+  /** Null before the handshake and for a read-only session. */
+  private @Nullable SessionRenewals renewals;
 
   /** Set while waiting for a result that the next request may depend on. */
   private boolean isWaiting;
@@ -114,13 +113,9 @@ final class Connection implements ZnodeClient {
       return; // Data can arrive while the socket is closing.
     }
     frames.add(data);
-    ZnodeSession now = session;
-    if (now != null) { // A partial handshake does not extend its deadline.
+    if (session != null) { // A partial handshake does not extend its deadline.
       heardAtMillis = server.nowMillis();
-      if (heardAtMillis - toldAtMillis >= TELL_MILLIS) {
-        toldAtMillis = heardAtMillis;
-        server.znodes().sessions().heartbeat(now);
-      }
+      var unused = renewSession();
     }
     readOn();
   }
@@ -130,6 +125,10 @@ final class Connection implements ZnodeClient {
       while (!isClosed && !isBusy()) {
         if (session == null && isWord(frames.firstFour())) {
           return;
+        }
+        if (renewals != null && renewals.isOverdue(server.nowMillis()) && frames.firstFour() != null) {
+          waitFor(renewSession(), () -> {});
+          break;
         }
         ByteArrayInputStream frame = frames.next();
         if (frame == null) {
@@ -147,6 +146,13 @@ final class Connection implements ZnodeClient {
     }
     flush();
     throttle();
+  }
+
+  /** Renews the session, unless it is read-only or has just been renewed. */
+  CompletableFuture<?> renewSession() {
+    return renewals == null
+        ? CompletableFuture.completedFuture(null)
+        : renewals.renew(server.nowMillis());
   }
 
   /** Returns whether reading must pause until requests complete or responses drain. */
@@ -205,6 +211,9 @@ final class Connection implements ZnodeClient {
     }
     isWaiting = false;
     session = opened;
+    if (!isReadOnly) {
+      renewals = new SessionRenewals(server.znodes().sessions(), opened, heardAtMillis);
+    }
     heardAtMillis = server.nowMillis();
     server.holds(this, opened.id());
     readOn();

@@ -122,7 +122,7 @@ final class Requests {
       return;
     }
     switch (type) {
-      case OpCode.PING -> ping();
+      case OpCode.PING -> connection.waitFor(connection.renewSession(), this::ping);
       case OpCode.MULTI -> write(xid, MultiRecord.read(in, true), true);
       case OpCode.SYNC -> sync(xid, Jute.read(new SyncRequest(), in).getPath());
       case OpCode.AUTH -> auth.addAuth(xid, Jute.read(new AuthPacket(), in));
@@ -176,7 +176,7 @@ final class Requests {
     out.answer(xid, 0, error, body);
   }
 
-  /** Responds immediately, ahead of pending requests. */
+  /** Responds ahead of pending requests. */
   private void ping() {
     server.stats().reads.record(0);
     if (pipeline.isIdle()) {

@@ -65,6 +65,7 @@ public class ConnectionLeases {
     private CompletableFuture<?> lastWrite = CompletableFuture.completedFuture(null);
 
     private volatile @Nullable OpenSession session;
+    private volatile boolean renewed = true;
 
     private record OpenSession(Presence.Bound presence, KeepAlive keepAlive) {}
 
@@ -92,17 +93,17 @@ public class ConnectionLeases {
 
     /**
      * Renews the session. Returns false if the client must register again, because the session
-     * expired, an instance was removed or a permission was revoked.
+     * expired, the last renewal failed, an instance was removed or a permission was revoked.
      */
     public boolean renew(Supplier<Call> client) {
       OpenSession open = session;
       if (open == null) {
         return true;
       }
-      if (open.keepAlive.hasEnded() || (lastWrite.isDone() && !isIntact(client.get()))) {
+      if (!renewed || open.keepAlive.hasEnded() || (lastWrite.isDone() && !isIntact(client.get()))) {
         return false;
       }
-      open.keepAlive.renew();
+      var unused = open.keepAlive.renew().thenAccept(recorded -> renewed = recorded);
       return true;
     }
 

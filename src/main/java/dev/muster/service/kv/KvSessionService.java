@@ -79,18 +79,23 @@ public class KvSessionService {
   public Uni<Versioned<KvSession>> renew(Call call, String namespace, String id) {
     return perform(call, Action.SESSION_PUT, namespace)
         .submit(
-            () -> stateWith(namespace, id),
+            () -> stateWith(namespace, id).thenCompose(state -> renewLease(state, namespace, id)),
             state -> {
               Node stored = KvSession.findLive(state, namespace, id);
               if (stored == null) {
                 throw new ServiceException(
                     ErrorCode.UNKNOWN_SESSION, "Session id '" + id + "' not found");
               }
-              if (KvSession.lease(stored) != 0) {
-                leases.heard(KvSession.lease(stored));
-              }
               return Versioned.at(state.revision(), KvSession.of(namespace, id, stored));
             });
+  }
+
+  /** Yields a state that contains the session only if it is still live. */
+  private CompletableFuture<State> renewLease(State state, String namespace, String id) {
+    Node stored = KvSession.findLive(state, namespace, id);
+    return stored == null || KvSession.lease(stored) == 0
+        ? steps.ledger().confirmed()
+        : leases.renew(KvSession.lease(stored)).thenApply(renewed -> steps.ledger().local());
   }
 
   /** Ends the session if it exists, and releases or deletes its keys. */

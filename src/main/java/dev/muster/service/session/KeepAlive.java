@@ -1,5 +1,6 @@
 package dev.muster.service.session;
 
+import java.util.concurrent.CompletableFuture;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.UnavailableException;
 import dev.muster.service.Call;
@@ -53,14 +54,9 @@ public final class KeepAlive {
     return !ledger.local().sessions().containsKey(session);
   }
 
-  /** Returns false if there is no leader. The next leader gives every session a full TTL. */
-  public boolean renew() {
-    try {
-      sessions.heard(session);
-      return true;
-    } catch (UnavailableException noLeader) {
-      return false;
-    }
+  /** Yields whether the leader recorded the renewal. If not, the client should reconnect. */
+  public CompletableFuture<Boolean> renew() {
+    return sessions.renew(session).exceptionally(unconfirmed -> false);
   }
 
   /** Ends the session, unless the disconnect may be due to this node shutting down. */

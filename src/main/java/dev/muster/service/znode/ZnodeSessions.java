@@ -1,5 +1,7 @@
 package dev.muster.service.znode;
 
+import dev.muster.session.SessionId;
+import dev.muster.session.SessionException;
 import dev.muster.core.Acl;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
@@ -78,7 +80,9 @@ public final class ZnodeSessions {
         || !MessageDigest.isEqual(stored.secret().array(), session.password().array())) {
       return expired;
     }
-    var held = ledger.submit(new Command.HoldSession(session.id(), session.holder()));
+    // If the renewal finds that the session has ended, the command is rejected.
+    var hold = new Command.HoldSession(session.id(), session.holder());
+    var held = sessions.renew(session.id()).thenCompose(renewed -> ledger.submit(hold));
     if (stored.ttlMillis() != session.timeoutMillis()) {
       var setTimeout = new Command.SetTimeToLive(session.id(), session.timeoutMillis());
       held = held.thenCompose(reply -> ledger.submit(setTimeout));
@@ -88,12 +92,16 @@ public final class ZnodeSessions {
             reply instanceof Reply.Done done ? whenVisible(done.revision(), session) : expired);
   }
 
-  public void heartbeat(ZnodeSession session) {
-    try {
-      sessions.heard(session.id());
-    } catch (UnavailableException leaderless) {
-      // Without a leader no session expires.
-    }
+  /** Renews the session. Fails if it has ended or no leader confirms the renewal. */
+  public CompletableFuture<Void> renew(ZnodeSession session) {
+    return sessions
+        .renew(session.id())
+        .thenAccept(
+            renewed -> {
+              if (!renewed) {
+                throw SessionException.noSession(SessionId.format(session.id()));
+              }
+            });
   }
 
   /** Returns false if the session has ended or moved to another connection. */

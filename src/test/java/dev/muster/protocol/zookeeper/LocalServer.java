@@ -51,6 +51,7 @@ final class LocalServer implements Contestant {
 
   final ExecutorService executor = Executors.newFixedThreadPool(2);
   final LocalLedger ledger = new LocalLedger(System::currentTimeMillis, executor);
+  final MemoryHeartbeats heartbeats = new MemoryHeartbeats();
   final Steps steps = new Steps(ledger, new Turns());
   final AtomicLong now = new AtomicLong(System.currentTimeMillis());
   final Tokens tokens = new Tokens(ledger, steps, now::get);
@@ -94,7 +95,7 @@ final class LocalServer implements Contestant {
     znodes =
         new ZnodeService(
             ledger,
-            new Sessions(ledger, new MemoryHeartbeats()),
+            new Sessions(ledger, heartbeats),
             authenticator,
             settings.enforcesQuotas());
     server = new ZooKeeperServer(vertx, znodes, settings, sasl, fsync);

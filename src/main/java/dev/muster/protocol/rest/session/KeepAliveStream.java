@@ -14,7 +14,10 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Renews a session while an SSE stream is open. Runs on a single event loop. */
+/**
+ * Renews a session while an SSE stream is open, and sends a comment for each renewal that the leader
+ * has recorded. Runs on a single event loop.
+ */
 final class KeepAliveStream {
   /** The end of the session is reported within this time. */
   private static final long TICK_MILLIS = 500;
@@ -26,9 +29,8 @@ final class KeepAliveStream {
   private final long renewMillis;
   private WaitingCalls.@Nullable Ticket ticket;
   private long timer = -1;
-  private long renewDueMillis = nowMillis();
+  private long renewDueMillis;
   private long writableAtMillis = nowMillis();
-  private long writtenAtMillis;
   private boolean closed;
 
   KeepAliveStream(RoutingContext routing, KeepAlive session, boolean endOnClose) {
@@ -36,7 +38,8 @@ final class KeepAliveStream {
     this.loop = routing.vertx().getOrCreateContext();
     this.session = session;
     this.endOnClose = endOnClose;
-    this.renewMillis = session.ttlMillis() / 3;
+    this.renewMillis = Math.min(RequestLimits.STREAM_BOOKMARK_MILLIS, session.ttlMillis() / 3);
+    this.renewDueMillis = nowMillis() + renewMillis; // Opening the stream renewed the session.
   }
 
   void begin() {
@@ -60,7 +63,6 @@ final class KeepAliveStream {
           "kept",
           Map.of(
               "session", session.sessionId(), "ttlSeconds", Seconds.ofMillis(session.ttlMillis())));
-      renewIfDue(nowMillis());
       ticket.whenDraining(() -> loop.runOnContext(ignored -> finish("moved")));
     }
   }
@@ -80,18 +82,18 @@ final class KeepAliveStream {
       return;
     }
     writableAtMillis = now;
-    if (now - writtenAtMillis >= Math.min(RequestLimits.STREAM_BOOKMARK_MILLIS, renewMillis)) {
-      if (!reauthorize()) {
-        return;
-      }
-      write(":\n\n");
+    if (now >= renewDueMillis && reauthorize()) {
+      renewDueMillis = now + renewMillis;
+      var unused =
+          session.renew().thenAccept(recorded -> loop.runOnContext(ignored -> renewed(recorded)));
     }
-    renewIfDue(now);
   }
 
-  private void renewIfDue(long now) {
-    if (now >= renewDueMillis && session.renew()) {
-      renewDueMillis = now + renewMillis;
+  private void renewed(boolean recorded) {
+    if (!recorded) {
+      finish(session.hasEnded() ? "ended" : "moved");
+    } else if (!closed) {
+      response.write(":\n\n");
     }
   }
 
@@ -136,12 +138,7 @@ final class KeepAliveStream {
   }
 
   private void send(String event, Object data) {
-    write("event: " + event + "\ndata: " + EventStream.json(data) + "\n\n");
-  }
-
-  private void write(String text) {
-    writtenAtMillis = nowMillis();
-    response.write(text);
+    response.write("event: " + event + "\ndata: " + EventStream.json(data) + "\n\n");
   }
 
   private static long nowMillis() {

@@ -29,6 +29,7 @@ class LeaseStreamsTest extends WaitingRequests {
   @AfterEach
   void goOn() {
     watchers.drain(false);
+    heartbeats.partition(false);
   }
 
   private long open(int ttlSeconds) {
@@ -109,6 +110,19 @@ class LeaseStreamsTest extends WaitingRequests {
       watchers.drain(true);
       Http.readUntil(socket, "event: moved");
       Http.readUntil(socket, "0\r\n\r\n");
+    }
+    awaitParked(0);
+    ledger.fresh().join();
+    assertTrue(lives(session));
+  }
+
+  @Test
+  void aNodeThatCannotReachTheLeaderSendsTheClientElsewhere() throws Exception {
+    long session = open(2);
+    try (Socket socket = stream(session, "?onClose=end")) {
+      Http.readUntil(socket, "event: kept");
+      heartbeats.partition(true);
+      Http.readUntil(socket, "event: moved");
     }
     awaitParked(0);
     ledger.fresh().join();

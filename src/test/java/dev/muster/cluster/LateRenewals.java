@@ -1,0 +1,112 @@
+package dev.muster.cluster;
+
+import dev.muster.cluster.MusterClient.Answer;
+import dev.muster.cluster.history.RenewalChecker;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
+/** Clients that renew around the end of their lease, on random nodes, and watch it expire. */
+final class LateRenewals implements AutoCloseable {
+  private static final int TTL_MILLIS = 2_000;
+
+  /** The leader closes a session up to about this long after its TTL. */
+  private static final int EXPIRY_DELAY_MILLIS = 800;
+
+  private static final int POLL_MILLIS = 400;
+  private static final int CLIENTS = 12;
+  private static final String NAMESPACE = "/api/v1/namespaces/renewals";
+
+  final RenewalChecker checker = new RenewalChecker(Duration.ofMillis(TTL_MILLIS));
+  private final MusterClient http = new MusterClient(Duration.ofSeconds(5));
+  private final ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
+  private final List<URI> nodes;
+
+  private enum Kind {
+    SESSION,
+    HEARTBEAT,
+    REGISTRATION
+  }
+
+  LateRenewals(List<URI> nodes, long seed) throws IOException {
+    this.nodes = nodes;
+    http.put(nodes.get(0), NAMESPACE, null).expect(200, 201);
+    for (int client = 0; client < CLIENTS; client++) {
+      Kind kind = Kind.values()[client % Kind.values().length];
+      Random random = new Random(seed * CLIENTS + client);
+      threads.execute(() -> run(kind, random));
+    }
+  }
+
+  private void run(Kind kind, Random random) {
+    while (!threads.isShutdown()) {
+      try {
+        TimeUnit.MILLISECONDS.sleep(random.nextInt(POLL_MILLIS));
+        renewLate(kind, random);
+      } catch (IOException nodeDown) {
+        // The next lease starts on another node.
+      } catch (InterruptedException closed) {
+        return;
+      }
+    }
+  }
+
+  private void renewLate(Kind kind, Random random) throws IOException, InterruptedException {
+    // A service each, so that mass-failure protection keeps no instance.
+    String instance = NAMESPACE + "/services/s" + random.nextLong(Long.MAX_VALUE) + "/instances/i";
+    Map<String, ?> registration =
+        Map.of("address", "10.0.0.1", "port", 80, "ttlSeconds", 2, "graceSeconds", 0);
+    Answer opened =
+        kind == Kind.SESSION
+            ? http.send(
+                node(random),
+                "POST",
+                "/api/v1/sessions",
+                "{\"ttlSeconds\":2}",
+                "Content-Type",
+                "application/json")
+            : http.putJson(node(random), instance, registration);
+    if (opened.status() / 100 != 2) {
+      return;
+    }
+    String id = opened.json().path(kind == Kind.SESSION ? "id" : "session").asText();
+    String session = "/api/v1/sessions/" + id;
+    TimeUnit.MILLISECONDS.sleep(TTL_MILLIS + random.nextInt(EXPIRY_DELAY_MILLIS));
+
+    long sentAtNanos = System.nanoTime();
+    String secret = opened.json().path("secret").asText();
+    Answer renewed =
+        switch (kind) {
+          case SESSION -> http.put(node(random), session, null, "Muster-Session-Secret", secret);
+          case HEARTBEAT -> http.put(node(random), instance + "/lease", null);
+          case REGISTRATION -> http.putJson(node(random), instance, registration);
+        };
+    if (renewed.status() != 200) {
+      return;
+    }
+    checker.acknowledged(id, sentAtNanos);
+    while (http.get(node(random), session + "?consistency=linearizable").status() != 404) {
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+    }
+    checker.gone(id);
+  }
+
+  private URI node(Random random) {
+    return nodes.get(random.nextInt(nodes.size()));
+  }
+
+  void stop() {
+    threads.shutdownNow();
+  }
+
+  @Override
+  public void close() {
+    stop();
+  }
+}
