@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Twenty contenders, or fifty with {@code -Psoak}, fight for five locks, three elections and two
  * semaphores of three real processes while those are killed, stopped and started again. Never are
  * there two holders of one token; what is written behind a fence lands while its token holds or not
- * at all; the queue is fair; and in the end nobody waits for a dead one. Other clients check that no
- * acknowledged renewal is lost.
+ * at all; the queue is fair; and in the end nobody waits for a dead one. Other clients check that
+ * no acknowledged renewal is lost.
  *
  * <p>Each fault is injected once, in an order set by {@code -Dmuster.seed}. With {@code -Psoak},
  * random faults follow for {@code -Dmuster.soak.minutes} (10).

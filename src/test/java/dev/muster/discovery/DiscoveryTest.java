@@ -222,7 +222,8 @@ class DiscoveryTest {
     get(other.deregister(KEY, null));
 
     Throwable failure = get(discovery.renew(KEY).handle((renewed, error) -> error));
-    assertEquals(DiscoveryException.unknownInstance(KEY).getMessage(), failure.getCause().getMessage());
+    assertEquals(
+        DiscoveryException.unknownInstance(KEY).getMessage(), failure.getCause().getMessage());
   }
 
   @Test

@@ -1,6 +1,5 @@
 package dev.muster.duty;
 
-import java.util.Objects;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,6 +19,7 @@ import dev.muster.raft.log.LogOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -124,7 +124,14 @@ class DutiesClusterTest {
   private void heartbeatThrough(Member member) {
     var unused =
         client.scheduleAtFixedRate(
-            () -> alive.stream().map(member.ledger.local().sessions()::get).filter(Objects::nonNull).forEach(member.heartbeats::renew), 0, 200, TimeUnit.MILLISECONDS);
+            () ->
+                alive.stream()
+                    .map(member.ledger.local().sessions()::get)
+                    .filter(Objects::nonNull)
+                    .forEach(member.heartbeats::renew),
+            0,
+            200,
+            TimeUnit.MILLISECONDS);
   }
 
   private String leader() {

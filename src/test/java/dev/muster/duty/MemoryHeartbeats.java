@@ -1,7 +1,5 @@
 package dev.muster.duty;
 
-import java.util.function.Supplier;
-import dev.muster.ledger.Ledger;
 import dev.muster.core.Session;
 import dev.muster.ledger.UnavailableException;
 import java.util.List;

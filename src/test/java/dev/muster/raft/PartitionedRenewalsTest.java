@@ -1,6 +1,5 @@
 package dev.muster.raft;
 
-import java.util.concurrent.CompletableFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.cluster.history.RenewalChecker;
@@ -13,6 +12,7 @@ import dev.muster.session.Sessions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jgroups.protocols.DISCARD;
 import org.jgroups.protocols.TP;

@@ -126,7 +126,9 @@ final class Connection implements ZnodeClient {
         if (session == null && isWord(frames.firstFour())) {
           return;
         }
-        if (renewals != null && renewals.isOverdue(server.nowMillis()) && frames.firstFour() != null) {
+        if (renewals != null
+            && renewals.isOverdue(server.nowMillis())
+            && frames.firstFour() != null) {
           waitFor(renewSession(), () -> {});
           break;
         }

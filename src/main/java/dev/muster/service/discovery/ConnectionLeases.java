@@ -100,7 +100,9 @@ public class ConnectionLeases {
       if (open == null) {
         return true;
       }
-      if (!renewed || open.keepAlive.hasEnded() || (lastWrite.isDone() && !isIntact(client.get()))) {
+      if (!renewed
+          || open.keepAlive.hasEnded()
+          || (lastWrite.isDone() && !isIntact(client.get()))) {
         return false;
       }
       var unused = open.keepAlive.renew().thenAccept(recorded -> renewed = recorded);

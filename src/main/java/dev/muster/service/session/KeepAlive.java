@@ -1,13 +1,12 @@
 package dev.muster.service.session;
 
-import java.util.concurrent.CompletableFuture;
 import dev.muster.ledger.Ledger;
-import dev.muster.ledger.UnavailableException;
 import dev.muster.service.Call;
 import dev.muster.service.watch.WaitingCalls;
 import dev.muster.session.SessionId;
 import dev.muster.session.Sessions;
 import io.smallrye.mutiny.Uni;
+import java.util.concurrent.CompletableFuture;
 import org.jboss.logging.Logger;
 
 /** Lets an adapter renew a session for as long as an authorized client stays connected. */

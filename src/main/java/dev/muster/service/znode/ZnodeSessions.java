@@ -1,7 +1,5 @@
 package dev.muster.service.znode;
 
-import dev.muster.session.SessionId;
-import dev.muster.session.SessionException;
 import dev.muster.core.Acl;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
@@ -12,7 +10,8 @@ import dev.muster.core.Reply;
 import dev.muster.core.Session;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.RefusedException;
-import dev.muster.ledger.UnavailableException;
+import dev.muster.session.SessionException;
+import dev.muster.session.SessionId;
 import dev.muster.session.Sessions;
 import java.security.MessageDigest;
 import java.time.Duration;

@@ -65,7 +65,8 @@ class UnconfirmedRenewalTest {
 
   private void assertRetryable(String method, String path, String body) {
     heartbeats.partition(true);
-    send(method, path, body).statusCode(path.contains("/v1/agent") || path.contains("/v1/session/") ? 500 : 503);
+    send(method, path, body)
+        .statusCode(path.contains("/v1/agent") || path.contains("/v1/session/") ? 500 : 503);
     heartbeats.partition(false);
     send(method, path, body).statusCode(200);
   }

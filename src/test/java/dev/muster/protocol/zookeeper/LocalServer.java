@@ -94,10 +94,7 @@ final class LocalServer implements Contestant {
             settings.superUser());
     znodes =
         new ZnodeService(
-            ledger,
-            new Sessions(ledger, heartbeats),
-            authenticator,
-            settings.enforcesQuotas());
+            ledger, new Sessions(ledger, heartbeats), authenticator, settings.enforcesQuotas());
     server = new ZooKeeperServer(vertx, znodes, settings, sasl, fsync);
     port =
         server

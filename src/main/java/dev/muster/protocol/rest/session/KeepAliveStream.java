@@ -15,8 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renews a session while an SSE stream is open, and sends a comment for each renewal that the leader
- * has recorded. Runs on a single event loop.
+ * Renews a session while an SSE stream is open, and sends a comment for each renewal that the
+ * leader has recorded. Runs on a single event loop.
  */
 final class KeepAliveStream {
   /** The end of the session is reported within this time. */
