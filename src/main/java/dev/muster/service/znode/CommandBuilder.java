@@ -69,6 +69,10 @@ final class CommandBuilder {
     }
   }
 
+  int currentOperation() {
+    return operations - 1;
+  }
+
   /** Adds a guard that never holds, so that the failure of an earlier one takes precedence. */
   private void fail(int code, RuntimeException cause) {
     LOG.debugf("session %x: %s", session.id(), cause.getMessage());

@@ -41,6 +41,11 @@ public final class Transaction {
   /** The lengths of the data written so far, for quotas. */
   private final Map<Path, Integer> lengths = new HashMap<>();
 
+  /** What the roles have allowed, by the index of the operation. */
+  private final Map<Integer, Target> authorized = new HashMap<>();
+
+  private record Target(Action action, Path path) {}
+
   /** One operation's result. Those before a failed one are not applied, but have the code OK. */
   public record Result(boolean applied, int code, String path, @Nullable ZnodeStat stat) {
     static final Result CHECKED = new Result(true, KeeperCode.OK, "", null);
@@ -85,7 +90,8 @@ public final class Transaction {
    * to be committed, or clients without permissions could fill the log.
    */
   public @Nullable List<Result> denied() {
-    return command.denied();
+    List<Result> results = command.denied();
+    return results == null ? null : auditDenial(results);
   }
 
   /**
@@ -104,7 +110,24 @@ public final class Transaction {
       return new Commit(command.applied(state, done, events), done.revision(), snapshot);
     }
     var rejection = (Reply.Refused) applied.reply();
-    return new Commit(command.rejected(rejection), rejection.revision(), snapshot);
+    return new Commit(auditDenial(command.rejected(rejection)), rejection.revision(), snapshot);
+  }
+
+  /** Checks the caller's roles, which audits their denial. */
+  private void authorize(Action action, Path path) {
+    caller.require(action, path);
+    authorized.put(command.currentOperation(), new Target(action, path));
+  }
+
+  /** Audits a denial that came after the roles: by an ACL, or because the path is reserved. */
+  private List<Result> auditDenial(List<Result> results) {
+    authorized.forEach(
+        (operation, target) -> {
+          if (results.get(operation).code == KeeperCode.NO_AUTH) {
+            var unused = caller.denyByNode(target.action, target.path);
+          }
+        });
+    return results;
   }
 
   private void addCreate(
@@ -122,7 +145,7 @@ public final class Transaction {
     boolean sequential = mode.isSequential();
     String suffix = sequential ? ZnodePaths.FIRST_NUMBER : "";
     Path named = child(parent, text.substring(slash + 1) + suffix);
-    caller.require(Action.NODE_PUT, named);
+    authorize(Action.NODE_PUT, named);
     if (InstanceKey.isInstance(named) || registrations.isNewService(named, data, life)) {
       command.require(new Guard.Exists(NamespaceNodes.path(named.segment(1))), KeeperCode.NO_AUTH);
     } else if (life.isEphemeral() && ZnodePaths.isSharedRoot(named)) {
@@ -168,7 +191,7 @@ public final class Transaction {
       throw new ZnodeException(KeeperCode.NO_NODE);
     }
     Path target = child(parent, text.substring(text.lastIndexOf('/') + 1));
-    caller.require(Action.NODE_DELETE, target);
+    authorize(Action.NODE_DELETE, target);
     rejectReservedUnlessInstance(target);
     requireAcl(parent, Acl.DELETE);
     Path path = ZnodePaths.resolve(state, text);
@@ -180,7 +203,7 @@ public final class Transaction {
   }
 
   private void addSetData(Path path, byte @Nullable [] newData, int version) {
-    caller.require(Action.NODE_PUT, path);
+    authorize(Action.NODE_PUT, path);
     rejectReservedUnlessInstance(path);
     requireAcl(path, Acl.WRITE);
     Change change =
@@ -212,7 +235,7 @@ public final class Transaction {
   }
 
   private void addSetAcl(Path path, List<Acl.Rule> acl, int version) {
-    caller.require(Action.NODE_PUT, path);
+    authorize(Action.NODE_PUT, path);
     Acl rules = Acls.validate(acl, caller.aclIds());
     rejectReserved(path);
     requireAcl(path, Acl.ADMIN);
@@ -223,7 +246,7 @@ public final class Transaction {
   }
 
   private void addCheck(Path path, int version) {
-    caller.require(Action.READ, path);
+    authorize(Action.READ, path);
     requireAcl(path, Acl.READ);
     requireVersion(path, version);
   }

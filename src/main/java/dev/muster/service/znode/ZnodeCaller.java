@@ -211,6 +211,15 @@ public final class ZnodeCaller {
     return new ZnodeException(KeeperCode.NO_AUTH);
   }
 
+  /** Like {@link #deny}, for a request that the roles allow but the znode does not. */
+  ZnodeException denyByNode(Action action, Path path) {
+    return deny(
+        action,
+        path,
+        new ServiceException(
+            ErrorCode.NOT_ALLOWED, "An ACL denies this, or ZooKeeper clients cannot write here."));
+  }
+
   /** A client's {@code /history} is its own data, not the configuration history. */
   private static Address address(Path path) {
     Path client = ZnodePaths.toClient(path);

@@ -143,7 +143,7 @@ public final class ZnodeReader {
       throw new ZnodeException(KeeperCode.NO_NODE);
     }
     if (!caller.passes(Acl.of(node), aclPermissions)) {
-      throw new ZnodeException(KeeperCode.NO_AUTH);
+      throw caller.denyByNode(Action.READ, path);
     }
     return Quotas.withUsage(state, caller, path, CuratorInstances.render(state, path, node));
   }

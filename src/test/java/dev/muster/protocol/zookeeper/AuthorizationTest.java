@@ -202,6 +202,23 @@ class AuthorizationTest {
   }
 
   @Test
+  void auditsDenialsOfRequestsThatTheRolesAllow() throws Exception {
+    ZooKeeper client = door.connect();
+    show(client, token("ops", grant("/", Verb.READ, Verb.WRITE, Verb.PUBLISH)));
+    var denied = KeeperException.NoAuthException.class;
+
+    assertThrows(denied, () -> client.setData(SHOP, new byte[0], -1));
+    assertTrue(door.auditedDenial(Map.of("who", "ops", "action", "node.put", "subject", "tree" + SHOP)));
+    assertThrows(denied, () -> client.multi(List.of(Op.check(SHOP, -1), Op.delete(BANK, -1))));
+    assertTrue(door.auditedDenial(Map.of("action", "node.delete", "subject", "tree" + BANK)));
+
+    client.create("/locked", null, Ids.READ_ACL_UNSAFE, CreateMode.PERSISTENT);
+    assertFalse(door.auditedDenial(Map.of("subject", "tree/locked")));
+    assertThrows(denied, () -> client.setData("/locked", null, -1));
+    assertTrue(door.auditedDenial(Map.of("action", "node.put", "subject", "tree/locked")));
+  }
+
+  @Test
   void rolesAreForTheWholeTreeAndListsHoldBesides() throws Exception {
     ZooKeeper client = door.connect();
     show(client, token("kafka", grant("/tree/kafka", Verb.READ, Verb.WRITE)));
