@@ -32,6 +32,7 @@ public final class Duties implements AutoCloseable {
 
   private final Ledger ledger;
   private final List<Duty> duties;
+  private final FeatureActivation features;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           task -> {
@@ -50,6 +51,7 @@ public final class Duties implements AutoCloseable {
   public Duties(Ledger ledger, List<Duty> duties) {
     this.ledger = ledger;
     this.duties = List.copyOf(duties);
+    this.features = new FeatureActivation(ledger);
   }
 
   public void start() {
@@ -71,7 +73,8 @@ public final class Duties implements AutoCloseable {
     if (!status.isLeader()) {
       return;
     }
-    if (tenure != null && !isHeld(tenure)) {
+    features.tick(status);
+    if (tenure != null && !tenure.isCurrent(ledger.local())) {
       LOG.warnf(
           "Another node claimed the leader tasks in or before term %d; claiming them again", term);
       resign();
@@ -87,18 +90,9 @@ public final class Duties implements AutoCloseable {
     }
   }
 
-  private boolean isHeld(Tenure held) {
-    Node claimed = ledger.local().tree().find(Tenure.PATH);
-    return claimed != null && claimed.stat().modifiedRevision() == held.claimedRevision();
-  }
-
   /** Looks what became of the claim, and makes one where there is none. */
   private void claim(ClusterStatus status, long nowNanos) {
     if (claim == null) {
-      if (!ledger.local().settings().has(Feature.BASELINE)) {
-        // Nobody waits for it: the next claim tries again.
-        var unused = ledger.submit(new Command.EnableFeature(Feature.BASELINE));
-      }
       claim = ledger.submit(Tenure.claim(ledger.local(), status.node(), status.term()));
     }
     if (!claim.isDone()) {

@@ -1,5 +1,8 @@
 package dev.muster.ledger;
 
+import java.util.EnumSet;
+import java.util.Set;
+import dev.muster.core.Feature;
 import dev.muster.ledger.ClusterMembership.Role;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +35,14 @@ public record ClusterStatus(
     return members.stream().filter(Member::votes).map(Member::name).toList();
   }
 
+  /** Returns the members that are not known to support the feature. */
+  public List<String> membersWithout(Feature feature) {
+    return members.stream()
+        .filter(member -> !member.features.contains(feature))
+        .map(Member::name)
+        .toList();
+  }
+
   public boolean isLeader() {
     return node.equals(leader);
   }
@@ -56,9 +67,21 @@ public record ClusterStatus(
    * @param address the cluster port as {@code host:port}; null for a single node that has none
    * @param reachable whether this node is in touch with it now
    * @param lag how many positions of the leader's log it lacks; known to the leader only
+   * @param features those that it is known to support
    */
   public record Member(
-      String name, @Nullable String address, Role role, boolean reachable, @Nullable Long lag) {
+      String name,
+      @Nullable String address,
+      Role role,
+      boolean reachable,
+      @Nullable Long lag,
+      Set<Feature> features) {
+    /** Creates a member that supports every feature. */
+    public Member(
+        String name, @Nullable String address, Role role, boolean reachable, @Nullable Long lag) {
+      this(name, address, role, reachable, lag, EnumSet.allOf(Feature.class));
+    }
+
     /** Creates a voter without an address. */
     public Member(String name, boolean reachable, @Nullable Long lag) {
       this(name, null, Role.VOTER, reachable, lag);

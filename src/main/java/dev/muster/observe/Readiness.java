@@ -1,5 +1,6 @@
 package dev.muster.observe;
 
+import dev.muster.core.Feature;
 import dev.muster.core.State;
 import dev.muster.ledger.ClusterStatus;
 import dev.muster.ledger.Ledger;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Ready: a leader is known, this node has nearly caught up, and a linearizable read just now came
  * through a majority. A node that is cut off with a leader it cannot reach any more is not ready,
- * though it does not know it yet.
+ * though it does not know it yet. Nor is a new cluster whose leader has not enabled its features.
  */
 @Singleton
 @org.eclipse.microprofile.health.Readiness
@@ -46,7 +47,7 @@ public class Readiness implements AsyncHealthCheck {
   private HealthCheckResponse answer(@Nullable State proof) {
     ClusterStatus status = ledger.status();
     return HealthCheckResponse.named("cluster")
-        .status(proof != null)
+        .status(proof != null && proof.settings().has(Feature.BASELINE))
         .withData("node", status.node())
         .withData("leader", status.leader() == null ? "none known" : status.leader())
         .withData("term", status.term())

@@ -50,8 +50,8 @@ final class ChannelPeers implements Peers, Receiver {
   /** The answer to a question of this node. */
   static final int ANSWER = 6;
 
-  /** How much data the sender's heap can hold. */
-  static final int CAPACITY = 7;
+  /** What the sender supports; see {@link MemberCapabilities}. */
+  static final int CAPABILITIES = 7;
 
   private final Map<Integer, Handler> handlers = new ConcurrentHashMap<>();
   private final Executor executor;

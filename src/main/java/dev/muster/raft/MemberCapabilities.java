@@ -1,44 +1,71 @@
 package dev.muster.raft;
 
-import dev.muster.raft.membership.Configuration;
+import dev.muster.core.Feature;
+import dev.muster.ledger.ClusterStatus;
 import java.nio.ByteBuffer;
-import java.util.Collection;
-import java.util.Collections;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jgroups.Address;
 
 /**
- * Tracks how much data each member's heap can hold. A member that goes down keeps its last value,
- * and one from a version that announces none is not counted.
+ * Tracks what each member has announced: how much data its heap can hold, and which features it
+ * supports. A member that goes down keeps its last announcement. Thread-safe.
+ *
+ * <p>An announcement is the capacity in eight bytes, then one byte for each feature's number.
+ * Version 0.1.0 sends none, and its successor sends only the capacity.
  */
-final class MemberCapacities {
-  private final ChannelPeers peers;
+final class MemberCapabilities {
+  private record Announced(long capacityBytes, Set<Feature> features) {}
+
+  private final String self;
   private final byte[] announcement;
-  private final Map<String, Long> byMember = new ConcurrentHashMap<>();
+  private final Map<String, Announced> byMember = new ConcurrentHashMap<>();
 
-  MemberCapacities(ChannelPeers peers, long ownBytes) {
-    this.peers = peers;
-    this.announcement = ByteBuffer.allocate(Long.BYTES).putLong(ownBytes).array();
-    byMember.put(peers.self(), ownBytes);
-    peers.on(
-        ChannelPeers.CAPACITY,
-        (sender, content) -> {
-          String member = Stack.raftIdOf(sender);
-          if (member != null) {
-            byMember.put(member, ByteBuffer.wrap(content).getLong());
-          }
-        });
+  MemberCapabilities(String self, long capacityBytes) {
+    this.self = self;
+    ByteBuffer bytes = ByteBuffer.allocate(Long.BYTES + Feature.values().length);
+    bytes.putLong(capacityBytes);
+    Arrays.stream(Feature.values()).forEach(feature -> bytes.put((byte) feature.number()));
+    this.announcement = bytes.array();
+    received(self, announcement);
   }
 
-  /** Sends this node's capacity. A send can block, so call this on a thread of its own. */
-  void announce(Collection<Address> members) {
-    members.forEach(member -> peers.send(member, ChannelPeers.CAPACITY, announcement));
+  byte[] announcement() {
+    return announcement.clone();
   }
 
-  /** Returns the smallest capacity among this node and the current members. */
-  long smallestBytes(Configuration configuration) {
-    byMember.keySet().removeIf(name -> !configuration.contains(name) && !name.equals(peers.self()));
-    return Collections.min(byMember.values());
+  /** Records an announcement. Features that only newer versions know are ignored. */
+  void received(String member, byte[] message) {
+    ByteBuffer bytes = ByteBuffer.wrap(message);
+    long capacityBytes = bytes.getLong();
+    Set<Feature> features = EnumSet.of(Feature.BASELINE);
+    while (bytes.hasRemaining()) {
+      int number = Byte.toUnsignedInt(bytes.get());
+      Arrays.stream(Feature.values()).filter(f -> f.number() == number).forEach(features::add);
+    }
+    byMember.put(member, new Announced(capacityBytes, features));
+  }
+
+  /** Returns the smallest capacity among this node and the members that have announced one. */
+  long smallestBytes(Set<String> members) {
+    byMember.keySet().removeIf(name -> !members.contains(name) && !name.equals(self));
+    return byMember.values().stream().mapToLong(Announced::capacityBytes).min().orElseThrow();
+  }
+
+  /** Returns the member's features. One that is down may come back with an older version. */
+  Set<Feature> featuresOf(String member, boolean reachable) {
+    Announced announced = byMember.get(member);
+    return announced != null && reachable ? announced.features : Set.of(Feature.BASELINE);
+  }
+
+  /** Returns the members that are reachable but announce nothing, as version 0.1.0 does. */
+  List<String> silent(List<ClusterStatus.Member> members) {
+    return members.stream()
+        .filter(member -> member.reachable() && !byMember.containsKey(member.name()))
+        .map(ClusterStatus.Member::name)
+        .toList();
   }
 }

@@ -1,5 +1,7 @@
 package dev.muster.raft;
 
+import dev.muster.ledger.UnavailableException;
+import java.util.Optional;
 import dev.muster.core.Command;
 import dev.muster.core.Event;
 import dev.muster.core.Path;
@@ -45,6 +47,9 @@ public final class RaftLedger implements Ledger, AutoCloseable {
   private static final Duration TIMEOUTS_EVERY = Duration.ofMillis(100);
   private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
+  /** Shorter than an election, so that a new cluster's first leader knows its members. */
+  private static final Duration ANNOUNCE_EVERY = Duration.ofMillis(200);
+
   /** As long as the process remembers the answers of name servers. */
   private static final Duration LOOK_UP_EVERY = Duration.ofSeconds(5);
 
@@ -63,7 +68,7 @@ public final class RaftLedger implements Ledger, AutoCloseable {
   private final Watchdog watchdog;
   private final ClockCheck clocks;
   private final Stack stack;
-  private final MemberCapacities capacities;
+  private final MemberCapabilities capabilities;
   private final HeapAdmission admission;
   private final ClusterMembership membership;
   private final ReadIndex readIndex;
@@ -162,8 +167,8 @@ public final class RaftLedger implements Ledger, AutoCloseable {
     this.checkpoints =
         new Checkpoints(
             divergence, peers, () -> stack.status().inTouch().values(), Stack::raftIdOf);
-    this.capacities = new MemberCapacities(peers, capacityBytes);
-    this.admission = new HeapAdmission(this, () -> capacities.smallestBytes(configuration()));
+    this.capabilities = new MemberCapabilities(config.raftId(), capacityBytes);
+    this.admission = new HeapAdmission(this, this::smallestHeapBytes);
     this.membership = new ForwardingMembership(this, peers, stack::change);
     this.readIndex = new ReadIndex(this, peers, stack::status, stack::standing);
     this.watchdog = new Watchdog(stack::progress, keepingEvidence);
@@ -173,6 +178,7 @@ public final class RaftLedger implements Ledger, AutoCloseable {
   private void connect() throws Exception {
     peers.on(ChannelPeers.PROPOSE, this::proposeForOther);
     peers.on(ChannelPeers.REJECTED, (sender, content) -> proposals.rejected());
+    peers.on(ChannelPeers.CAPABILITIES, this::announced);
     checkpoints.listen();
     peers.channel(stack.channel());
     stack.connect();
@@ -181,10 +187,7 @@ public final class RaftLedger implements Ledger, AutoCloseable {
     timers.every(TIMEOUTS_EVERY, "muster-timeouts", proposals::tick);
     timers.every(LOOK_UP_EVERY, "muster-member-lookup", stack::lookForMembers);
     timers.every(LOOK_EVERY, "muster-watchdog", watchdog::look);
-    timers.every(
-        LOOK_EVERY,
-        "muster-capacities",
-        () -> capacities.announce(stack.status().inTouch().values()));
+    timers.every(ANNOUNCE_EVERY, "muster-capabilities", this::announce);
     timers.every(LOOK_EVERY, "muster-clocks", clocks::look);
     timers.every(LOOK_EVERY, "muster-checkpoints", checkpoints::exchange);
   }
@@ -193,12 +196,32 @@ public final class RaftLedger implements Ledger, AutoCloseable {
 
   @Override
   public CompletableFuture<Applied> carryOut(Command command) {
+    State state = local();
+    // Only members that announce their capabilities support a feature beyond the baseline.
+    if (state.settings().features().size() <= 1) {
+      List<String> outdated = capabilities.silent(members(stack.status()));
+      Optional<String> unsupported =
+          outdated.isEmpty()
+              ? Optional.empty()
+              : FirstReleaseData.findUnsupported(command, state.tree());
+      if (unsupported.isPresent()) {
+        return CompletableFuture.failedFuture(
+            new UnavailableException(
+                UnavailableException.Outcome.NOT_DONE,
+                "Members %s have not announced support for %s. Finish the rolling upgrade."
+                    .formatted(outdated, unsupported.get())));
+      }
+    }
     return admission.admit(command, proposals::submit);
   }
 
   @Override
   public long capacityBytes() {
-    return Math.min(Ledger.super.capacityBytes(), capacities.smallestBytes(configuration()));
+    return Math.min(Ledger.super.capacityBytes(), smallestHeapBytes());
+  }
+
+  private long smallestHeapBytes() {
+    return capabilities.smallestBytes(configuration().members().keySet());
   }
 
   @Override
@@ -297,14 +320,17 @@ public final class RaftLedger implements Ledger, AutoCloseable {
     raft.configuration()
         .members()
         .forEach(
-            (name, member) ->
-                members.add(
-                    new ClusterStatus.Member(
-                        name,
-                        member.address().isEmpty() ? null : member.address(),
-                        member.role(),
-                        name.equals(config.raftId()) || raft.inTouch().containsKey(name),
-                        lagOf(name, raft))));
+            (name, member) -> {
+              boolean reachable = name.equals(config.raftId()) || raft.inTouch().containsKey(name);
+              members.add(
+                  new ClusterStatus.Member(
+                      name,
+                      member.address().isEmpty() ? null : member.address(),
+                      member.role(),
+                      reachable,
+                      lagOf(name, raft),
+                      capabilities.featuresOf(name, reachable)));
+            });
     return members;
   }
 
@@ -321,6 +347,18 @@ public final class RaftLedger implements Ledger, AutoCloseable {
   }
 
   // ---- between the nodes
+
+  private void announce() {
+    peers.sendToOthers(
+        stack.status().inTouch().values(), ChannelPeers.CAPABILITIES, capabilities.announcement());
+  }
+
+  private void announced(Address sender, byte[] announcement) {
+    String member = Stack.raftIdOf(sender);
+    if (member != null) {
+      capabilities.received(member, announcement);
+    }
+  }
 
   private @Nullable String leaderName() {
     RaftListener.Leader leader = leadership.leader();

@@ -1,5 +1,8 @@
 package dev.muster.duty;
 
+import dev.muster.ledger.ClusterMembership.Role;
+import dev.muster.ledger.ClusterStatus.Member;
+import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -53,6 +56,21 @@ class DutiesTest {
         "n1 term 1", claimed().data().utf8().strip(), "an operator can read who does the duties");
     tick(duties, 250);
     assertEquals("tick 250", first.last());
+  }
+
+  @Test
+  void enablesAFeatureOnceEveryMemberSupportsIt() {
+    var old = new Member("n2", null, Role.LEARNER, true, null, Set.of(Feature.BASELINE));
+    one.members = List.of(new Member("n1", true, null), old);
+    tick(duties, 0);
+    assertEquals(Set.of(Feature.BASELINE), log.local().settings().features());
+
+    one.members = List.of(new Member("n1", true, null), new Member("n2", true, null));
+    tick(duties, 250);
+    assertEquals(Set.of(Feature.values()), log.local().settings().features());
+    int submitted = one.submitted.size();
+    tick(duties, 250);
+    assertEquals(submitted, one.submitted.size());
   }
 
   private Node claimed() {

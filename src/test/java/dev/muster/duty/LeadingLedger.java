@@ -31,6 +31,7 @@ final class LeadingLedger extends ForwardingLedger {
   private boolean slow;
   String leader;
   long term = 1;
+  List<ClusterStatus.Member> members = List.of();
 
   LeadingLedger(LocalLedger log, String node) {
     super(log);
@@ -124,6 +125,6 @@ final class LeadingLedger extends ForwardingLedger {
 
   @Override
   public ClusterStatus status() {
-    return new ClusterStatus(node, leader, term, 0, 0, 0, 0, leader != null, List.of());
+    return new ClusterStatus(node, leader, term, 0, 0, 0, 0, leader != null, members);
   }
 }

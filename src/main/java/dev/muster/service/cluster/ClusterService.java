@@ -1,5 +1,7 @@
 package dev.muster.service.cluster;
 
+import java.util.Arrays;
+import dev.muster.core.Feature;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.muster.access.Address;
 import dev.muster.core.State;
@@ -77,7 +79,9 @@ public class ClusterService {
       @Schema(description = "The number of members required for a quorum") long quorum,
       @Schema(description = "The number of reachable members that can fail without losing quorum")
           long failuresTolerated,
-      List<ClusterMember> members) {}
+      List<ClusterMember> members,
+      @Schema(description = "The members that are down or too old to enable a pending feature; absent if none is pending")
+          @Nullable List<String> upgradeWaitsFor) {}
 
   public record ClusterMember(
       String name,
@@ -167,6 +171,12 @@ public class ClusterService {
           new ClusterMember(
               member.name(), member.address(), role, leader, member.reachable(), member.lag()));
     }
+    List<String> outdated =
+        Arrays.stream(Feature.values())
+            .filter(feature -> !state.settings().has(feature))
+            .flatMap(feature -> raft.membersWithout(feature).stream())
+            .distinct()
+            .toList();
     return new ClusterStatus(
         raft.node(),
         version,
@@ -188,7 +198,7 @@ public class ClusterService {
         disk == null ? null : disk.freeBytes(),
         raft.quorum(),
         raft.failuresTolerated(),
-        members);
+        members, outdated.isEmpty() ? null : outdated);
   }
 
   private Versioned<ClusterDigest> describe(Digests.Digest digest) {
