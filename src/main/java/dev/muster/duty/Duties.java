@@ -1,8 +1,5 @@
 package dev.muster.duty;
 
-import dev.muster.core.Command;
-import dev.muster.core.Feature;
-import dev.muster.core.Node;
 import dev.muster.core.Refusal;
 import dev.muster.core.Reply;
 import dev.muster.ledger.ClusterStatus;

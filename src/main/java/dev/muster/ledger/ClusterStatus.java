@@ -1,10 +1,10 @@
 package dev.muster.ledger;
 
-import java.util.EnumSet;
-import java.util.Set;
 import dev.muster.core.Feature;
 import dev.muster.ledger.ClusterMembership.Role;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**

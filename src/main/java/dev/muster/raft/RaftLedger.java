@@ -1,7 +1,5 @@
 package dev.muster.raft;
 
-import dev.muster.ledger.UnavailableException;
-import java.util.Optional;
 import dev.muster.core.Command;
 import dev.muster.core.Event;
 import dev.muster.core.Path;
@@ -13,6 +11,7 @@ import dev.muster.ledger.Ledger;
 import dev.muster.ledger.LedgerListener;
 import dev.muster.ledger.LiveState;
 import dev.muster.ledger.Peers;
+import dev.muster.ledger.UnavailableException;
 import dev.muster.memory.Heap;
 import dev.muster.raft.log.DirectoryLock;
 import dev.muster.raft.log.LogOptions;
@@ -28,6 +27,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

@@ -1,8 +1,5 @@
 package dev.muster.duty;
 
-import dev.muster.ledger.ClusterMembership.Role;
-import dev.muster.ledger.ClusterStatus.Member;
-import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -17,10 +14,13 @@ import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.Refusal;
 import dev.muster.core.Reply;
+import dev.muster.ledger.ClusterMembership.Role;
+import dev.muster.ledger.ClusterStatus.Member;
 import dev.muster.ledger.LocalLedger;
 import dev.muster.ledger.UnavailableException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -1,9 +1,8 @@
 package dev.muster.service.cluster;
 
-import java.util.Arrays;
-import dev.muster.core.Feature;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.muster.access.Address;
+import dev.muster.core.Feature;
 import dev.muster.core.State;
 import dev.muster.ledger.ClusterNodes;
 import dev.muster.ledger.Disk;
@@ -18,6 +17,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -80,7 +80,9 @@ public class ClusterService {
       @Schema(description = "The number of reachable members that can fail without losing quorum")
           long failuresTolerated,
       List<ClusterMember> members,
-      @Schema(description = "The members that are down or too old to enable a pending feature; absent if none is pending")
+      @Schema(
+              description =
+                  "The members that are down or too old to enable a pending feature; absent if none is pending")
           @Nullable List<String> upgradeWaitsFor) {}
 
   public record ClusterMember(
@@ -198,7 +200,8 @@ public class ClusterService {
         disk == null ? null : disk.freeBytes(),
         raft.quorum(),
         raft.failuresTolerated(),
-        members, outdated.isEmpty() ? null : outdated);
+        members,
+        outdated.isEmpty() ? null : outdated);
   }
 
   private Versioned<ClusterDigest> describe(Digests.Digest digest) {

@@ -208,7 +208,8 @@ class AuthorizationTest {
     var denied = KeeperException.NoAuthException.class;
 
     assertThrows(denied, () -> client.setData(SHOP, new byte[0], -1));
-    assertTrue(door.auditedDenial(Map.of("who", "ops", "action", "node.put", "subject", "tree" + SHOP)));
+    assertTrue(
+        door.auditedDenial(Map.of("who", "ops", "action", "node.put", "subject", "tree" + SHOP)));
     assertThrows(denied, () -> client.multi(List.of(Op.check(SHOP, -1), Op.delete(BANK, -1))));
     assertTrue(door.auditedDenial(Map.of("action", "node.delete", "subject", "tree" + BANK)));
 
