@@ -81,11 +81,14 @@ public final class LeaseReports {
     return node == null
         ? CompletableFuture.completedFuture(Verdicts.Outcome.GONE)
         : verdicts.update(
-            key, node.stat().createdRevision(), status -> told(status, told, heldBackMillis));
+            key,
+            node.stat().createdRevision(),
+            status -> told(status, told, Safeguards.of(node), heldBackMillis));
   }
 
   /** That it says anything ends its silence, unless it comes and goes. */
-  private InstanceStatus told(InstanceStatus status, Told told, AtomicLong heldBackMillis) {
+  private InstanceStatus told(
+      InstanceStatus status, Told told, Safeguards safeguards, AtomicLong heldBackMillis) {
     long now = clockMillis.getAsLong();
     InstanceStatus heard =
         status
@@ -93,7 +96,9 @@ public final class LeaseReports {
             .with(InstanceStatus.LEASE, Health.PASSING, LeaseVerdicts.HEARD_AGAIN, now);
     boolean isBetter = heard.health().compareTo(status.health()) < 0;
     long hold =
-        isBetter && status.kept() == null ? FlapDamping.leftMillis(status.history(), now) : 0;
+        isBetter && status.kept() == null && safeguards.flapDamping()
+            ? FlapDamping.leftMillis(status.history(), now)
+            : 0;
     heldBackMillis.set(hold);
     if (hold > 0) {
       return status;

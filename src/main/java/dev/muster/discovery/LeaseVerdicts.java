@@ -294,7 +294,10 @@ final class LeaseVerdicts {
     }
     InstanceStatus status = InstanceStatus.of(node);
     long hold = FlapDamping.holdMillis(status.history(), clockMillis.getAsLong());
-    if (hold == 0 || !isLapsed(status) || InstanceStatus.isKept(node)) {
+    if (hold == 0
+        || !Safeguards.of(node).flapDamping()
+        || !isLapsed(status)
+        || InstanceStatus.isKept(node)) {
       return false;
     }
     Long since = damped.putIfAbsent(session, nowMillis);
