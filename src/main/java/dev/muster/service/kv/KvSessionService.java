@@ -102,7 +102,15 @@ public class KvSessionService {
   public Uni<Versioned<String>> destroy(Call call, String namespace, String id) {
     return perform(call, Action.SESSION_DELETE, namespace)
         .submit(
-            () -> stateWith(namespace, id).thenCompose(state -> end(state, namespace, id)),
+            () ->
+                stateWith(namespace, id)
+                    .thenCompose(
+                        state ->
+                            end(
+                                state,
+                                namespace,
+                                id,
+                                SessionInvalidation.Cause.by(call, "destroyed"))),
             revision -> Versioned.at(revision, id));
   }
 
@@ -195,16 +203,20 @@ public class KvSessionService {
         Reply.Done::revision);
   }
 
-  /** Closes the lease first, so that the leader finishes the invalidation if this node fails. */
-  private CompletableFuture<Long> end(State state, String namespace, String id) {
+  /** Closes the lease last. Otherwise the leader could record the session as expired. */
+  private CompletableFuture<Long> end(
+      State state, String namespace, String id, SessionInvalidation.Cause cause) {
     Node stored = KvNodes.SESSIONS.find(state, namespace, id);
     if (stored == null) {
       return CompletableFuture.completedFuture(state.revision());
     }
     long lease = KvSession.lease(stored);
-    CompletableFuture<?> closed =
-        lease == 0 ? CompletableFuture.completedFuture(null) : leases.end(lease);
-    return closed.thenCompose(done -> SessionInvalidation.run(steps, namespace, id, List.of()));
+    return SessionInvalidation.run(steps, namespace, id, cause, List.of())
+        .thenCompose(
+            revision ->
+                lease == 0
+                    ? CompletableFuture.completedFuture(revision)
+                    : leases.end(lease).thenApply(closed -> revision));
   }
 
   /** A local miss is not enough: the session may have just been created on another node. */

@@ -1,5 +1,7 @@
 package dev.muster.service.kv;
 
+import dev.muster.audit.Act;
+import dev.muster.audit.Outbox;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Rollouts;
@@ -13,33 +15,61 @@ import dev.muster.core.State;
 import dev.muster.ledger.Step;
 import dev.muster.ledger.Steps;
 import dev.muster.namespace.Segments;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Ends a session: releases or deletes its keys, starts their lock delays and removes it. */
+/**
+ * Ends a session: releases or deletes its keys, starts their lock delays and removes it. Each key
+ * gets an audit event in the same transaction.
+ */
 final class SessionInvalidation {
   /** A session with more keys ends in several transactions, which stay below the size limit. */
   private static final int KEYS_AT_ONCE_MAX = 64;
 
   private SessionInvalidation() {}
 
+  /** Why a session ends. The author and the address are empty unless a caller ends it. */
+  record Cause(String name, String author, String from) {
+    static Cause by(Call call, String name) {
+      return new Cause(name, call.publication().author(), call.caller().address());
+    }
+
+    /** Returns why a session that is no longer live has ended. */
+    static Cause of(State state, Node stored) {
+      long lease = KvSession.lease(stored);
+      String name;
+      if (stored.stat().createdRevision() < state.restoredRevision()) {
+        name = "restored";
+      } else {
+        name = lease == 0 || state.sessions().containsKey(lease) ? "check-failed" : "expired";
+      }
+      return new Cause(name, "", "");
+    }
+  }
+
   /**
    * Invalidates a session if it exists, and returns a revision at which it is gone.
    *
    * @param fence additional guards for every transaction
    */
-  static CompletableFuture<Long> run(Steps steps, String namespace, String id, List<Guard> fence) {
+  static CompletableFuture<Long> run(
+      Steps steps, String namespace, String id, Cause cause, List<Guard> fence) {
     return steps
-        .run(KvNodes.SESSIONS.path(namespace, id), state -> next(state, namespace, id, fence))
+        .run(
+            KvNodes.SESSIONS.path(namespace, id), state -> next(state, namespace, id, cause, fence))
         .thenCompose(
             revision ->
                 KvNodes.SESSIONS.find(steps.ledger().local(), namespace, id) == null
                     ? CompletableFuture.completedFuture(revision)
-                    : run(steps, namespace, id, fence));
+                    : run(steps, namespace, id, cause, fence));
   }
 
-  private static Step<Long> next(State state, String namespace, String id, List<Guard> fence) {
+  private static Step<Long> next(
+      State state, String namespace, String id, Cause cause, List<Guard> fence) {
     Node stored = KvNodes.SESSIONS.find(state, namespace, id);
     if (stored == null) {
       return new Step.Tell<>(state.revision());
@@ -60,11 +90,13 @@ final class SessionInvalidation {
         writes.add(new Change.Delete(path.child(child))); // Another protocol deleted the item.
         continue;
       }
-      if (spec.deletesKeys() && mayDelete(state, key)) {
+      boolean deletes = spec.deletesKeys() && mayDelete(state, key);
+      if (deletes) {
         writes.delete(key, new Publication("", "Consul session " + id + " ended"));
       } else {
         writes.setLock(key, "", entry.lockIndex());
       }
+      Outbox.done(auditEvent(key, deletes, id, cause)).forEach(writes::add);
       delayed.add(key.id().name());
     }
     if (stored.children().size() <= KEYS_AT_ONCE_MAX) {
@@ -80,6 +112,16 @@ final class SessionInvalidation {
       }
     }
     return new Step.Submit<>(writes.build(), Reply.Done::revision);
+  }
+
+  private static Act auditEvent(StoredKey key, boolean deletes, String session, Cause cause) {
+    return new Act(
+        deletes ? Action.CONFIG_DELETE.auditName() : "config.unlock",
+        String.join("/", key.id().address().segments()),
+        cause.author(),
+        "",
+        cause.from(),
+        Map.of("session", session, "cause", cause.name()));
   }
 
   /** A lock must not outlive its session, so a key that cannot be deleted now is released. */

@@ -67,16 +67,16 @@ public final class SessionReaper implements Duty {
         .forEach(
             (id, stored) -> {
               if (inFlight.size() < IN_FLIGHT_MAX && !KvSession.isLive(state, namespace, stored)) {
-                invalidate(namespace, id);
+                invalidate(namespace, id, SessionInvalidation.Cause.of(state, stored));
               }
             });
   }
 
-  private void invalidate(String namespace, String id) {
+  private void invalidate(String namespace, String id, SessionInvalidation.Cause cause) {
     Path path = KvNodes.SESSIONS.path(namespace, id);
     if (inFlight.add(path)) {
       var unused =
-          SessionInvalidation.run(steps, namespace, id, List.of(tenure.fence()))
+          SessionInvalidation.run(steps, namespace, id, cause, List.of(tenure.fence()))
               .whenComplete(
                   (revision, failure) -> {
                     inFlight.remove(path);

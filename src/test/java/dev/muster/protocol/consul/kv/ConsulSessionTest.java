@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.audit.Attempt;
+import dev.muster.audit.Outbox;
 import dev.muster.coordination.Place;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
+import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.Reply;
 import dev.muster.duty.MemoryHeartbeats;
@@ -23,6 +26,8 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -155,6 +160,61 @@ class ConsulSessionTest {
     Http.await(
         "the orphaned lock is removed",
         () -> ledger.local().tree().find(locks).children().keySet().equals(Set.of("recreated")));
+  }
+
+  @Test
+  void auditsEachKeyThatASessionDeletesOrReleases() {
+    api.put("agent/service/register", "{'Name':'web','Check':{'TTL':'5m','Status':'passing'}}");
+    String destroyed = api.session("{'Behavior':'delete'}");
+    String failed = api.session("{'Checks':['service:web']}");
+    api.put("kv/a?acquire=" + destroyed, "v");
+    api.put("kv/b?acquire=" + destroyed, "v");
+    api.put("kv/c?acquire=" + failed, "v");
+
+    api.put("session/destroy/" + destroyed, "");
+    api.put("agent/service/deregister/web", "");
+    reaper.tick(0);
+    Http.await("both sessions have ended", () -> api.get("session/list").equals("[]"));
+
+    String configs = "namespaces/" + api.namespace() + "/configs/";
+    assertEquals(
+        List.of(
+            "config.delete b destroyed 127.0.0.1 " + destroyed,
+            "config.delete a destroyed 127.0.0.1 " + destroyed,
+            "config.unlock c check-failed  " + failed),
+        auditEvents().stream()
+            .filter(event -> event.subject().startsWith(configs))
+            .map(
+                event ->
+                    String.join(
+                        " ",
+                        event.action(),
+                        event.subject().substring(configs.length()),
+                        event.facts().get("cause"),
+                        event.from(),
+                        event.facts().get("session")))
+            .toList());
+  }
+
+  /** Returns what the leader would write to its audit log. */
+  private List<Attempt> auditEvents() {
+    List<Attempt> events = new CopyOnWriteArrayList<>();
+    Outbox outbox =
+        new Outbox(
+            ledger,
+            batch -> {
+              events.addAll(batch);
+              return CompletableFuture.completedFuture(null);
+            });
+    outbox.begin(new Tenure(ledger.local().tree().find(Tenure.PATH).stat().createdRevision()));
+    Http.await(
+        "the outbox is empty",
+        () -> {
+          outbox.tick(0);
+          Node waiting = ledger.local().tree().find(Path.of("/muster/audit/outbox"));
+          return waiting == null || waiting.children().isEmpty();
+        });
+    return events;
   }
 
   private long submit(Change change) {
