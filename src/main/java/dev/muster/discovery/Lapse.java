@@ -103,6 +103,9 @@ final class Lapse {
   }
 
   private static List<FailureDomain> domains(Path service, Node instance, State state) {
+    if (!Safeguards.of(instance).massFailureProtection()) {
+      return List.of();
+    }
     FailureDomain itself = new FailureDomain.Service(service);
     String zone = StoredInstance.zone(instance.data());
     return zone == null || !ZoneCensus.takesPart(state.tree().find(service))

@@ -27,7 +27,8 @@ public record Registration(
     List<CheckSpec> checks,
     Presence presence,
     @Nullable AgentOptions agent,
-    @Nullable DeclaredStatus declared) {
+    @Nullable DeclaredStatus declared,
+    Safeguards safeguards) {
   /**
    * @throws InvalidInstanceException if a check goes to a port that the instance does not have, or
    *     two are of one id, or nobody could ask for one of the tags
@@ -46,7 +47,7 @@ public record Registration(
 
   public Registration(
       Instance instance, List<CheckSpec> checks, Presence presence, @Nullable AgentOptions agent) {
-    this(instance, checks, presence, agent, null);
+    this(instance, checks, presence, agent, null, Safeguards.ALL);
   }
 
   public Registration(Instance instance, List<CheckSpec> checks, Presence presence) {
@@ -64,15 +65,19 @@ public record Registration(
   }
 
   public Registration with(Presence other) {
-    return new Registration(instance, checks, other, agent, declared);
+    return new Registration(instance, checks, other, agent, declared, safeguards);
   }
 
   public Registration with(List<CheckSpec> others) {
-    return new Registration(instance, others, presence, agent, declared);
+    return new Registration(instance, others, presence, agent, declared, safeguards);
   }
 
   public Registration with(DeclaredStatus status) {
-    return new Registration(instance, checks, presence, agent, status);
+    return new Registration(instance, checks, presence, agent, status, safeguards);
+  }
+
+  public Registration with(Safeguards others) {
+    return new Registration(instance, checks, presence, agent, declared, others);
   }
 
   /** Returns whether registering can change the status even if the stored data stays the same. */
@@ -118,7 +123,7 @@ public record Registration(
             .filter(Objects::nonNull)
             .findFirst()
             .orElse(null);
-    return AgentOptions.store(agent, status.withMaintenance(maintenance).in(base));
+    return AgentOptions.store(agent, safeguards.in(status.withMaintenance(maintenance).in(base)));
   }
 
   /** Returns the guards under which the result of {@link #attributes} is still valid. */

@@ -4,6 +4,7 @@ import dev.muster.core.Node;
 import dev.muster.discovery.FlapDamping;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.InstanceStatus;
+import dev.muster.discovery.Safeguards;
 import dev.muster.discovery.Verdicts;
 import dev.muster.ledger.Ledger;
 import java.time.Duration;
@@ -143,7 +144,7 @@ final class CheckVerdicts {
 
   /** Whether what is better must be so for longer, since the instance comes and goes too often. */
   private boolean isHeldBack(OwnedCheck check, Node node, Health verdict, Health written) {
-    if (verdict.compareTo(written) >= 0) {
+    if (verdict.compareTo(written) >= 0 || !Safeguards.of(node).flapDamping()) {
       return false;
     }
     if (check.betterSinceMillis < 0) {

@@ -4,6 +4,7 @@ import dev.muster.discovery.Instance;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.Presence;
 import dev.muster.discovery.Registration;
+import dev.muster.protocol.consul.ConsulConfig;
 import dev.muster.protocol.consul.catalog.InstanceIds;
 import dev.muster.protocol.consul.catalog.ServiceEntry;
 import dev.muster.protocol.http.adapter.Exchange;
@@ -37,7 +38,7 @@ final class NodeAgent {
   private final String node;
 
   @Singleton
-  record Factory(AgentService agents, RegistrationService registrations) {
+  record Factory(AgentService agents, RegistrationService registrations, ConsulConfig config) {
     /** Returns the agent of the client's own host. */
     NodeAgent local(Exchange exchange) {
       return named(exchange, nodeOf(exchange));
@@ -115,7 +116,7 @@ final class NodeAgent {
                           : current);
               editor.define(instance, nodeAddress);
               edit.accept(editor);
-              return editor.build();
+              return editor.build().with(services.config.safeguards());
             })
         // The write has been applied locally, so a local read is up to date.
         .chain(
@@ -141,7 +142,7 @@ final class NodeAgent {
               }
               var editor = new RegistrationEditor(entry.name(), entry.id(), current);
               edit.accept(editor);
-              return editor.build();
+              return editor.build().with(services.config.safeguards());
             })
         .replaceWithVoid();
   }
