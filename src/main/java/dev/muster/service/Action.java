@@ -57,6 +57,8 @@ public enum Action {
   MAINTENANCE_PUT("maintenance.put", Verb.ADMIN, Audit.ALWAYS),
   MAINTENANCE_DELETE("maintenance.delete", Verb.ADMIN, Audit.ALWAYS),
   INSTANCE_PUT("instance.put", Verb.REGISTER, Audit.DENIALS),
+  /** An operator's override, or a registration that disables or enables an instance. */
+  INSTANCE_UPDATE("instance.update", Verb.REGISTER, Audit.ALWAYS),
   INSTANCE_DELETE("instance.delete", Verb.REGISTER, Audit.DENIALS),
   LEASE_STREAM("read", Verb.REGISTER, Audit.DENIALS),
   DRAIN_PUT("drain.put", Verb.REGISTER, Audit.ALWAYS),
