@@ -13,6 +13,7 @@ import dev.muster.core.Limits;
 import dev.muster.discovery.CriticalReaper;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.Leases;
+import dev.muster.discovery.OverrideReaper;
 import dev.muster.discovery.Verdicts;
 import dev.muster.duty.Duties;
 import dev.muster.duty.HeartbeatRelay;
@@ -85,6 +86,7 @@ class LedgerProducer {
                   new SessionReaper(ledger),
                   new EnsembleConfig(ledger, () -> ledger.status().members()),
                   new CriticalReaper(ledger, System::currentTimeMillis),
+                  new OverrideReaper(ledger),
                   new NodeReaper(
                       ledger,
                       path -> path.isAtOrUnder(InstanceKey.SERVICES),

@@ -2,6 +2,7 @@ package dev.muster.discovery;
 
 import dev.muster.core.LimitExceededException;
 import dev.muster.core.Limits;
+import dev.muster.core.PlainText;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -68,6 +69,13 @@ public record Instance(
   /** Returns whether the text is a valid name for a zone or a region. */
   public static boolean isPlace(String text) {
     return PLACE.matcher(text).matches();
+  }
+
+  /** Returns whether the text is a valid version. */
+  public static boolean isVersion(String text) {
+    return !text.isEmpty()
+        && Texts.utf8Length(text) <= DiscoveryLimits.VERSION_BYTES_MAX
+        && PlainText.firstFault(text).isEmpty();
   }
 
   /** With the default weight and nothing else said. */

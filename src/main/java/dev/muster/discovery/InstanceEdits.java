@@ -1,6 +1,5 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
 import dev.muster.core.Guard;
@@ -9,11 +8,9 @@ import dev.muster.core.Node;
 import dev.muster.core.Reply;
 import dev.muster.core.Session;
 import dev.muster.core.State;
-import dev.muster.discovery.check.StoredChecks;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.RetryLoop;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -49,21 +46,12 @@ public final class InstanceEdits {
           fresh -> fresh.tree().find(key.path()) != null,
           DiscoveryException.unknownInstance(key));
     }
-    Bytes stored = node.data();
-    // The grace period is the only part of the presence that is stored with the instance.
-    OptionalLong grace = StoredInstance.graceMillis(stored);
-    var presence =
-        new Presence.Lease(
-            DiscoveryLimits.TTL_MILLIS_DEFAULT, grace.isPresent() ? grace.getAsLong() : null);
-    var edited =
-        new Registration(
-            change.apply(StoredInstance.decode(stored)), StoredChecks.read(stored), presence);
+    Instance changed = change.apply(StoredInstance.decode(node.data()));
     return submit(
         ledger,
         key,
         node,
-        new Change.SetData(
-            key.path(), StoredInstance.encode(edited, StoredInstance.original(stored))));
+        new Change.SetData(key.path(), StoredInstance.replace(node.data(), changed)));
   }
 
   private static CompletableFuture<@Nullable Long> tryTakeOver(

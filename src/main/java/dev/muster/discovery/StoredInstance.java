@@ -97,6 +97,17 @@ public final class StoredInstance {
     return Bytes.wrap(bytes.toByteArray());
   }
 
+  /** Replaces the address, weight and labels, and keeps the checks and the grace period. */
+  static Bytes replace(Bytes stored, Instance instance) {
+    // The grace period is the only part of the presence that is stored with the instance.
+    OptionalLong grace = graceMillis(stored);
+    var presence =
+        new Presence.Lease(
+            DiscoveryLimits.TTL_MILLIS_DEFAULT, grace.isPresent() ? grace.getAsLong() : null);
+    return encode(
+        new Registration(instance, StoredChecks.read(stored), presence), original(stored));
+  }
+
   private static void writePorts(JsonGenerator json, List<Port> ports) throws IOException {
     if (ports.isEmpty()) {
       return;

@@ -106,12 +106,23 @@ record Fields(JsonNode json, String defaultNamespace) {
   }
 
   List<Fields> list(String name, int sizeMax) {
-    JsonNode array = json.path(name);
+    // HTTP clients send an array as JSON text.
+    JsonNode array =
+        json.path(name).isTextual()
+            ? Json.decode(text(name).getBytes(UTF_8), JsonNode.class)
+            : json.path(name);
     if (!array.isArray()) {
       throw ServiceException.invalidParameter(name, "must be an array");
     }
     Limits.atMost("nacos." + name, array.size(), sizeMax, "entries");
     return array.valueStream().map(entry -> new Fields(entry, defaultNamespace)).toList();
+  }
+
+  /** Returns a copy in which a field that is absent or empty has this value. */
+  Fields withDefault(String name, String value) {
+    ObjectNode copy = JsonNodeFactory.instance.objectNode();
+    json.forEachEntry(copy::set);
+    return new Fields(copy.put(name, text(name, value)), defaultNamespace);
   }
 
   /** Returns all fields that are not null. */

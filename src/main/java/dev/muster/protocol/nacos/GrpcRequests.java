@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import dev.muster.access.Address;
 import dev.muster.config.delivery.Watchlist;
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.discovery.Instance;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.Presence;
 import dev.muster.protocol.nacos.ConfigOperations.ConfigText;
@@ -15,6 +14,7 @@ import dev.muster.service.Errors;
 import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
+import dev.muster.service.discovery.Overridable;
 import dev.muster.service.namespace.DefaultNamespaces;
 import dev.muster.service.watch.ReadOptions;
 import io.smallrye.mutiny.Uni;
@@ -48,6 +48,7 @@ class GrpcRequests {
   private final DefaultNamespaces namespaces;
   private final ConfigOperations configs;
   private final NamingOperations naming;
+  private final InstanceWrites writes;
   private final Map<String, Route> routes = new HashMap<>();
 
   private record Request(Connection connection, Call call, Fields fields) {}
@@ -62,11 +63,13 @@ class GrpcRequests {
       NacosConfig config,
       DefaultNamespaces namespaces,
       ConfigOperations configs,
-      NamingOperations naming) {
+      NamingOperations naming,
+      InstanceWrites writes) {
     this.defaultNamespace = config.namespace();
     this.namespaces = namespaces;
     this.configs = configs;
     this.naming = naming;
+    this.writes = writes;
     route("ConfigQuery", "ConfigQuery", Action.READ, this::getConfig);
     route("ConfigPublish", "ConfigPublish", Action.CONFIG_PUT, this::publishConfig);
     route("ConfigRemove", "ConfigRemove", Action.CONFIG_DELETE, this::removeConfig);
@@ -194,7 +197,7 @@ class GrpcRequests {
   private static Uni<Versioned<Map<String, Object>>> replace(
       Request request, List<Fields> entries) {
     ServiceId service = ServiceId.of(request.fields);
-    Map<InstanceKey, Instance> instances = new LinkedHashMap<>();
+    Map<InstanceKey, Overridable> instances = new LinkedHashMap<>();
     entries.forEach(
         entry -> instances.put(NacosInstances.key(service, entry), NacosInstances.decode(entry)));
     return echoType(
@@ -207,8 +210,8 @@ class GrpcRequests {
     return echoType(
         request,
         isRegistration(request)
-            ? naming.register(request.call, service, instance, new Presence.Persistent())
-            : naming.deregister(request.call, service, instance));
+            ? writes.register(request.call, service, instance, new Presence.Persistent())
+            : writes.deregister(request.call, service, instance));
   }
 
   private static boolean isRegistration(Request request) {

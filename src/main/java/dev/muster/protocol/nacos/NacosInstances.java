@@ -7,21 +7,28 @@ import dev.muster.discovery.Instance;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.service.ServiceException;
 import dev.muster.service.discovery.InstanceView;
+import dev.muster.service.discovery.Overridable;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Converts between Nacos and Muster instances. Fields that Muster lacks are kept as metadata. */
 final class NacosInstances {
-  private static final String DEFAULT_CLUSTER = "DEFAULT";
+  static final String DEFAULT_CLUSTER = "DEFAULT";
+  static final String WEIGHT = "nacos.weight";
+  static final String ENABLED = "nacos.enabled";
   private static final String CLUSTER = "nacos.cluster";
   private static final String ID = "nacos.instanceId";
   private static final String IP = "nacos.ip";
-  private static final String WEIGHT = "nacos.weight";
-  private static final String ENABLED = "nacos.enabled";
   private static final String HEALTHY = "nacos.healthy";
+
+  /** Followed by a key, holds the client's own value while an override replaces it. */
+  private static final String REGISTERED = "nacos.registered.";
+
   private static final Set<String> RESERVED = Set.of(CLUSTER, ID, IP, WEIGHT, ENABLED, HEALTHY);
 
   private NacosInstances() {}
@@ -29,66 +36,142 @@ final class NacosInstances {
   /** Returns the key, whose id is {@code ip:port} or {@code ip:port@cluster}. */
   static InstanceKey key(ServiceId service, Fields fields) {
     String cluster = cluster(fields);
-    String id =
-        address(fields)
-            + ":"
-            + fields.integer("port")
-            + (cluster.equals(DEFAULT_CLUSTER) ? "" : "@" + cluster);
-    // An id cannot start with a colon, as ::1 does.
-    return new InstanceKey(
-        service.namespace(), service.key().name(), id.startsWith(":") ? "0" + id : id);
+    return service.instance(
+        endpoint(fields) + (cluster.equals(DEFAULT_CLUSTER) ? "" : "@" + cluster));
   }
 
-  static Instance decode(Fields fields) {
-    return update(Instance.of(address(fields), fields.integer("port")), fields);
+  /** Returns {@code ip:port}, which begins the instance's id in any cluster. */
+  static String endpoint(Fields fields) {
+    String endpoint = address(fields) + ":" + fields.integer("port");
+    // An id cannot start with a colon, as ::1 does.
+    return endpoint.startsWith(":") ? "0" + endpoint : endpoint;
+  }
+
+  static Overridable decode(Fields fields) {
+    SortedMap<String, String> metadata = metadata(fields);
+    putUnlessDefault(metadata, CLUSTER, cluster(fields), DEFAULT_CLUSTER);
+    putUnlessDefault(metadata, ID, fields.text("instanceId"), "");
+    putUnlessDefault(metadata, IP, fields.text("ip"), address(fields));
+    putUnlessDefault(metadata, HEALTHY, fields.flag("healthy", true), true);
+    metadata.put(WEIGHT, weight(fields));
+    metadata.put(ENABLED, enabled(fields));
+    Instance registered =
+        withMetadata(Instance.of(address(fields), fields.integer("port")), metadata);
+    return new Overridable() {
+      @Override
+      public Instance with(Map<String, String> override) {
+        return replaceOverride(registered, Map.of(), override);
+      }
+
+      @Override
+      public Map<String, String> auditFacts() {
+        return Map.of(
+            "enabled", enabled(fields),
+            "weight", weight(fields),
+            "healthy", Boolean.toString(isHealthy(registered)));
+      }
+    };
+  }
+
+  /** Returns the request's metadata without the keys that Muster uses. */
+  static SortedMap<String, String> metadata(Fields fields) {
+    SortedMap<String, String> metadata = fields.object("metadata").toMap();
+    metadata.keySet().removeIf(NacosInstances::isReserved);
+    return metadata;
+  }
+
+  static String weight(Fields fields) {
+    return parseWeight(fields.text("weight", "1"))
+        .orElseThrow(
+            () ->
+                ServiceException.invalidParameter(
+                    "weight", "must be a number from 0 to " + DiscoveryLimits.WEIGHT_MAX))
+        .toString();
+  }
+
+  static String enabled(Fields fields) {
+    return Boolean.toString(fields.flag("enabled", fields.flag("enable", true)));
+  }
+
+  static boolean isHealthy(Instance instance) {
+    return !"false".equals(instance.metadata().get(HEALTHY));
+  }
+
+  static Instance withHealthy(Instance current, boolean healthy) {
+    return replaceOverride(current, Map.of(), Map.of(HEALTHY, Boolean.toString(healthy)));
+  }
+
+  /** Restores the metadata that the previous override replaced, and applies the new one. */
+  static Instance replaceOverride(
+      Instance current, Map<String, String> previous, Map<String, String> override) {
+    SortedMap<String, String> metadata = new TreeMap<>(current.metadata());
+    for (String key : previous.keySet()) {
+      if (!isReserved(key)) {
+        metadata.remove(key);
+        Optional.ofNullable(metadata.remove(REGISTERED + key))
+            .ifPresent(registered -> metadata.put(key, registered));
+      }
+    }
+    override.forEach(
+        (key, value) -> {
+          String registered = metadata.put(key, value);
+          if (registered != null && !isReserved(key)) {
+            metadata.put(REGISTERED + key, registered);
+          }
+        });
+    return withMetadata(current, metadata);
   }
 
   /**
-   * Applies the fields that are present. A disabled or unhealthy instance gets weight 0, so that
-   * other protocols avoid it too.
+   * Derives the weight, zone and version from metadata. A disabled or unhealthy instance gets
+   * weight 0, so that other protocols avoid it too.
    */
-  static Instance update(Instance current, Fields fields) {
-    Map<String, String> stored = current.metadata();
+  private static Instance withMetadata(Instance current, Map<String, String> entries) {
+    SortedMap<String, String> metadata = new TreeMap<>(entries);
+    metadata.remove(ENABLED, "true");
+    metadata.remove(HEALTHY, "true");
     double weight =
-        parseWeight(
-                fields.text(
-                    "weight", stored.getOrDefault(WEIGHT, Integer.toString(current.weight()))))
-            .orElseThrow(
-                () ->
-                    ServiceException.invalidParameter(
-                        "weight", "must be a number from 0 to " + DiscoveryLimits.WEIGHT_MAX));
-    boolean enabled =
-        fields.flag("enabled", fields.flag("enable", !"false".equals(stored.get(ENABLED))));
-    boolean healthy = fields.flag("healthy", !"false".equals(stored.get(HEALTHY)));
-    int rounded = enabled && healthy ? round(weight) : 0;
-    SortedMap<String, String> metadata =
-        fields.json().has("metadata") ? fields.object("metadata").toMap() : new TreeMap<>(stored);
-    metadata.keySet().removeAll(RESERVED);
-    putUnlessDefault(metadata, CLUSTER, cluster(fields), DEFAULT_CLUSTER);
-    putUnlessDefault(metadata, ID, fields.text("instanceId", stored.getOrDefault(ID, "")), "");
-    putUnlessDefault(metadata, IP, fields.text("ip"), address(fields));
+        Optional.ofNullable(metadata.remove(WEIGHT))
+            .flatMap(NacosInstances::parseWeight)
+            .orElse((double) current.weight());
+    int rounded =
+        metadata.containsKey(ENABLED) || metadata.containsKey(HEALTHY) ? 0 : round(weight);
     putUnlessDefault(metadata, WEIGHT, weight, (double) rounded);
-    putUnlessDefault(metadata, ENABLED, enabled, true);
-    putUnlessDefault(metadata, HEALTHY, healthy, true);
     return new Instance(
         current.address(),
         current.port(),
         current.ports(),
         rounded,
-        current.zone(),
+        derive("zone", Instance::isPlace, current.zone(), current, metadata),
         current.region(),
-        current.version(),
+        derive("version", Instance::isVersion, current.version(), current, metadata),
         current.tags(),
         metadata);
+  }
+
+  /** Returns a valid metadata value, or else the field if another protocol set it directly. */
+  private static @Nullable String derive(
+      String key,
+      Predicate<String> isValid,
+      @Nullable String field,
+      Instance current,
+      Map<String, String> metadata) {
+    return Optional.ofNullable(metadata.get(key))
+        .filter(isValid)
+        .orElse(current.metadata().containsKey(key) ? null : field);
+  }
+
+  private static boolean isReserved(String key) {
+    return RESERVED.contains(key) || key.startsWith(REGISTERED);
   }
 
   /** Encodes an instance, whichever protocol registered it. A drained one is disabled. */
   static ObjectNode encode(ServiceId service, InstanceView view) {
     Instance instance = view.instance();
     Map<String, String> stored = instance.metadata();
-    String cluster = stored.getOrDefault(CLUSTER, DEFAULT_CLUSTER);
+    String cluster = cluster(instance);
     boolean enabled = !"false".equals(stored.get(ENABLED));
-    boolean healthy = !"false".equals(stored.get(HEALTHY));
+    boolean healthy = isHealthy(instance);
     // The exact weight applies unless a weight rule has replaced the rounded one.
     double weight =
         Optional.ofNullable(stored.get(WEIGHT))
@@ -125,9 +208,19 @@ final class NacosInstances {
                     && (port.name().equals("https") || "https".equals(port.protocol())))) {
       metadata.put("secure", "true");
     }
-    stored.forEach(metadata::put);
-    metadata.remove(RESERVED);
+    Optional.ofNullable(instance.zone()).ifPresent(zone -> metadata.put("zone", zone));
+    Optional.ofNullable(instance.version()).ifPresent(version -> metadata.put("version", version));
+    stored.forEach(
+        (key, value) -> {
+          if (!isReserved(key)) {
+            metadata.put(key, value);
+          }
+        });
     return json;
+  }
+
+  static String cluster(Instance instance) {
+    return instance.metadata().getOrDefault(CLUSTER, DEFAULT_CLUSTER);
   }
 
   private static String cluster(Fields fields) {

@@ -6,16 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.muster.config.transfer.NacosItems;
 import dev.muster.core.Limits;
-import dev.muster.discovery.Presence;
-import dev.muster.discovery.Registration;
 import dev.muster.discovery.Selection;
 import dev.muster.protocol.http.ResponseCache;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.discovery.CatalogService;
-import dev.muster.service.discovery.RegistrationService;
 import dev.muster.service.discovery.ServiceSet;
 import dev.muster.service.discovery.ServiceView;
 import dev.muster.service.watch.Observation;
@@ -26,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The discovery operations that gRPC and HTTP share. */
+/** The discovery queries that gRPC and HTTP share. */
 @Singleton
 class NamingOperations {
   /** How often clients that get no pushes should poll. */
@@ -36,12 +32,10 @@ class NamingOperations {
   private static final int PAGE_SIZE_DEFAULT = 20;
 
   private final CatalogService catalog;
-  private final RegistrationService registrations;
   private final ResponseCache cache;
 
-  NamingOperations(CatalogService catalog, RegistrationService registrations, ResponseCache cache) {
+  NamingOperations(CatalogService catalog, ResponseCache cache) {
     this.catalog = catalog;
-    this.registrations = registrations;
     this.cache = cache;
   }
 
@@ -133,33 +127,6 @@ class NamingOperations {
                           names.stream().skip(offset).limit(size).toList());
                     })
                 .slowIf(all.isLarge()));
-  }
-
-  /** Registers an instance that does not depend on a connection. */
-  Uni<?> register(Call call, ServiceId service, Fields instance, Presence presence) {
-    return registrations.register(
-        call,
-        NacosInstances.key(service, instance),
-        new Registration(NacosInstances.decode(instance), presence));
-  }
-
-  Uni<?> update(Call call, Fields request) {
-    return registrations.edit(
-        call,
-        NacosInstances.key(ServiceId.of(request), request),
-        current -> NacosInstances.update(current, request));
-  }
-
-  Uni<?> renew(Call call, ServiceId service, Fields instance) {
-    return registrations.renew(call, NacosInstances.key(service, instance), null);
-  }
-
-  /** Removes an instance. Succeeds if it does not exist. */
-  Uni<?> deregister(Call call, ServiceId service, Fields instance) {
-    return registrations
-        .deregister(call, NacosInstances.key(service, instance), null)
-        .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_INSTANCE))
-        .recoverWithNull();
   }
 
   private RawValue encode(InstanceQuery query, ServiceView view) {

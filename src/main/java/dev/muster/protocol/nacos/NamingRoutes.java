@@ -1,19 +1,23 @@
 package dev.muster.protocol.nacos;
 
 import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.Instance;
 import dev.muster.discovery.Presence;
 import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.Numbers;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.protocol.nacos.NamingOperations.InstanceQuery;
 import dev.muster.service.Action;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.Errors;
+import dev.muster.service.discovery.InstanceView;
 import dev.muster.service.watch.ReadOptions;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** The HTTP endpoints for discovery. Ephemeral instances have a lease that heartbeats renew. */
 @Singleton
@@ -27,16 +31,27 @@ class NamingRoutes {
   private static final int BEAT_UNKNOWN = 20_404;
 
   private final NamingOperations naming;
+  private final InstanceWrites writes;
 
-  NamingRoutes(NamingOperations naming) {
+  NamingRoutes(NamingOperations naming, InstanceWrites writes) {
     this.naming = naming;
+    this.writes = writes;
   }
 
   void addTo(Routes routes) {
     for (String api : List.of("v1", "v2", "v3/client", "v3/admin")) {
       String path = api + "/ns/instance";
       routes.post(path, Action.INSTANCE_PUT, HttpApi.form(this::registerOrRenew));
-      routes.put(path, Action.INSTANCE_PUT, HttpApi.form(this::update));
+      routes.put(path, Action.INSTANCE_UPDATE, update(OverrideEdit::put));
+      routes.patch(path, Action.INSTANCE_UPDATE, update(OverrideEdit::patch));
+      routes.put(path + "/partial", Action.INSTANCE_UPDATE, update(OverrideEdit::patch));
+      routes.put(
+          path + "/metadata/batch", Action.INSTANCE_UPDATE, updateAll(OverrideEdit::addMetadata));
+      routes.delete(
+          path + "/metadata/batch",
+          Action.INSTANCE_UPDATE,
+          updateAll(OverrideEdit::removeMetadata));
+      routes.put(api + "/ns/health/instance", Action.INSTANCE_UPDATE, update(OverrideEdit::health));
       routes.delete(path, Action.INSTANCE_DELETE, HttpApi.form(this::deregister));
       routes.get(
           path,
@@ -55,20 +70,44 @@ class NamingRoutes {
     ServiceId service = ServiceId.of(fields);
     Uni<?> write =
         fields.flag("heartBeat", false)
-            ? naming.renew(exchange.call(), service, fields)
-            : naming.register(exchange.call(), service, fields, presence(fields));
+            ? writes.renew(exchange.call(), service, fields)
+            : writes.register(exchange.call(), service, fields, presence(fields));
     return write
         .replaceWith(HttpApi.ok(exchange, "ok"))
         .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_INSTANCE))
         .recoverWithItem(unknown -> HttpApi.error(exchange.context(), 200, Errors.of(unknown)));
   }
 
-  private Uni<HttpResult> update(Exchange exchange, Fields fields) {
-    return naming.update(exchange.call(), fields).replaceWith(HttpApi.ok(exchange, "ok"));
+  private Routes.Handler update(Function<Fields, OverrideEdit> edit) {
+    return HttpApi.form(
+        (exchange, fields) ->
+            writes
+                .override(exchange.call(), fields, edit.apply(fields))
+                .replaceWith(HttpApi.ok(exchange, "ok")));
+  }
+
+  private Routes.Handler updateAll(Function<Fields, OverrideEdit> edit) {
+    return HttpApi.form(
+        (exchange, fields) ->
+            writes
+                .overrideAll(exchange.call(), fields, edit.apply(fields))
+                .map(views -> views.stream().map(NamingRoutes::describe).toList())
+                .map(updated -> HttpApi.ok(exchange, Map.of("updated", updated))));
+  }
+
+  private static String describe(InstanceView view) {
+    Instance instance = view.instance();
+    return String.join(
+        ":",
+        instance.address(),
+        Integer.toString(instance.port()),
+        "unknown", // The site, which Nacos no longer uses.
+        NacosInstances.cluster(instance),
+        view.session() == null ? "persist" : "ephemeral");
   }
 
   private Uni<HttpResult> deregister(Exchange exchange, Fields fields) {
-    return naming
+    return writes
         .deregister(exchange.call(), ServiceId.of(fields), fields)
         .replaceWith(HttpApi.ok(exchange, "ok"));
   }
@@ -76,26 +115,35 @@ class NamingRoutes {
   /** Renews a lease. A heartbeat that describes its instance also registers it if it is unknown. */
   private Uni<HttpResult> beat(Exchange exchange, Fields fields) {
     ServiceId service = ServiceId.of(fields);
-    Fields beat = fields.object("beat");
-    boolean light = beat.json().isEmpty();
-    int interval = beat.object("metadata").integer("preserved.heart.beat.interval", BEAT_MILLIS);
-    return naming
-        .renew(exchange.call(), service, light ? fields : beat)
-        .replaceWith(BEAT_OK)
+    boolean light = fields.object("beat").json().isEmpty();
+    Fields beat =
+        light ? fields : fields.object("beat").withDefault("cluster", fields.text("clusterName"));
+    return writes
+        .renew(exchange.call(), service, beat)
+        .map(renewed -> beatResponse(exchange, BEAT_OK, renewed.metadata()))
         .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_INSTANCE))
         .recoverWithUni(
             () ->
                 light
-                    ? Uni.createFrom().item(BEAT_UNKNOWN)
-                    : naming
+                    ? Uni.createFrom().item(beatResponse(exchange, BEAT_UNKNOWN, Map.of()))
+                    : writes
                         .register(exchange.call(), service, beat, presence(beat))
-                        .replaceWith(BEAT_OK))
-        .map(
-            code ->
-                HttpApi.ok(
-                    exchange,
-                    Map.of(
-                        "code", code, "clientBeatInterval", interval, "lightBeatEnabled", false)));
+                        .replaceWith(
+                            beatResponse(exchange, BEAT_OK, NacosInstances.metadata(beat))));
+  }
+
+  private static HttpResult beatResponse(
+      Exchange exchange, int code, Map<String, String> metadata) {
+    long interval = Numbers.whole(metadata.getOrDefault("preserved.heart.beat.interval", ""));
+    return HttpApi.ok(
+        exchange,
+        Map.of(
+            "code",
+            code,
+            "clientBeatInterval",
+            interval > 0 ? interval : BEAT_MILLIS,
+            "lightBeatEnabled",
+            false));
   }
 
   private Uni<HttpResult> instances(Exchange exchange, boolean hostsOnly) {

@@ -1,6 +1,7 @@
 package dev.muster.protocol.nacos;
 
 import dev.muster.config.transfer.NacosItems;
+import dev.muster.discovery.InstanceKey;
 import dev.muster.service.discovery.ServiceKey;
 
 /** A Nacos service. Outside the default group, its Muster name is {@code group@@name}. */
@@ -21,6 +22,10 @@ record ServiceId(String namespace, String group, String name) {
 
   String groupedName() {
     return group + SEPARATOR + name;
+  }
+
+  InstanceKey instance(String id) {
+    return new InstanceKey(namespace, key().name(), id);
   }
 
   ServiceKey key() {

@@ -7,12 +7,9 @@ import dev.muster.core.Guard;
 import dev.muster.core.Life;
 import dev.muster.core.Node;
 import dev.muster.core.State;
-import dev.muster.discovery.Discovery;
-import dev.muster.discovery.Instance;
 import dev.muster.discovery.InstanceEdits;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.Presence;
-import dev.muster.discovery.Registration;
 import dev.muster.ledger.Ledger;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
@@ -36,13 +33,14 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class ConnectionLeases {
   private final Ledger ledger;
-  private final Discovery discovery;
+  private final OverrideService overrides;
   private final Sessions sessions;
   private final WaitingCalls waiting;
 
-  ConnectionLeases(Ledger ledger, Discovery discovery, Sessions sessions, WaitingCalls waiting) {
+  ConnectionLeases(
+      Ledger ledger, OverrideService overrides, Sessions sessions, WaitingCalls waiting) {
     this.ledger = ledger;
-    this.discovery = discovery;
+    this.overrides = overrides;
     this.sessions = sessions;
     this.waiting = waiting;
   }
@@ -76,9 +74,10 @@ public class ConnectionLeases {
 
     /** Replaces this connection's instances of a service, and returns their number. */
     public Uni<Versioned<Integer>> replace(
-        Call call, ServiceKey service, Map<InstanceKey, Instance> instances) {
-      return call.perform(
-              instances.isEmpty() ? Action.INSTANCE_DELETE : Action.INSTANCE_PUT, service.address())
+        Call call, ServiceKey service, Map<InstanceKey, Overridable> instances) {
+      return (instances.isEmpty()
+              ? call.perform(Action.INSTANCE_DELETE, service.address())
+              : overrides.startRegistration(call, service, instances))
           .submit(
               () -> {
                 var write =
@@ -153,7 +152,7 @@ public class ConnectionLeases {
 
     /** Adds before it removes, so that consumers never see an empty service in between. */
     private CompletableFuture<Void> write(
-        Presence.Bound presence, ServiceKey service, Map<InstanceKey, Instance> instances) {
+        Presence.Bound presence, ServiceKey service, Map<InstanceKey, Overridable> instances) {
       Set<InstanceKey> keys =
           registered.computeIfAbsent(service, absent -> ConcurrentHashMap.newKeySet());
       List<InstanceKey> obsolete =
@@ -163,9 +162,7 @@ public class ConnectionLeases {
               entry ->
                   InstanceEdits.takeOver(ledger, entry.getKey(), presence.session(), owner)
                       .thenCompose(
-                          moved ->
-                              discovery.register(
-                                  entry.getKey(), new Registration(entry.getValue(), presence)))
+                          moved -> overrides.store(entry.getKey(), entry.getValue(), presence))
                       .thenRun(() -> keys.add(entry.getKey())))
           .thenCompose(
               added ->

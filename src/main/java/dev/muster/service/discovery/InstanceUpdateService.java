@@ -19,6 +19,7 @@ import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -88,6 +89,21 @@ public class InstanceUpdateService {
                     state.revision(),
                     Optional.ofNullable(find(state, key))
                         .orElseThrow(() -> CatalogService.unknownInstance(key))));
+  }
+
+  /** Returns a service's instances whose ids start with a prefix, from this node's state. */
+  public Uni<Versioned<List<InstanceView>>> find(
+      Call call, Action action, ServiceKey key, String idPrefix) {
+    return call.perform(action, key.address())
+        .run(
+            () -> {
+              State state = ledger.local();
+              var service =
+                  new ServiceView(
+                      state, key.namespace(), key.name(), state.tree().find(key.path()));
+              return Uni.createFrom()
+                  .item(Versioned.at(state.revision(), service.withIdPrefix(idPrefix).toList()));
+            });
   }
 
   /** Returns whether this server may run the registration's health checks. */

@@ -23,6 +23,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
 class NacosGrpcTest {
@@ -35,7 +37,7 @@ class NacosGrpcTest {
 
   @BeforeEach
   void connect() {
-    namespace = Http.namespace();
+    namespace = NacosHttpTest.uniqueNamespace();
     client = newClient();
   }
 
@@ -129,6 +131,35 @@ class NacosGrpcTest {
     assertEquals(7, given().get(instances()).jsonPath().getInt("instances[0].weight"));
     client.close();
     Http.await("the instance is gone", () -> ids().isEmpty());
+  }
+
+  @Test
+  void aDisabledInstanceStaysDisabledWhenItsProcessRestarts() {
+    register(client, 80);
+    given()
+        .put(
+            "/nacos/v1/ns/instance?serviceName=cart&ip=127.0.0.1&port=80&enabled=false&namespaceId="
+                + namespace)
+        .then()
+        .statusCode(200);
+    client.close();
+    Http.await("the instance is gone", () -> ids().isEmpty());
+    client = newClient();
+    register(client, 80);
+    assertEquals(0, given().get(instances()).jsonPath().getInt("instances[0].weight"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void auditsARegistrationThatDisablesOrEnables(boolean ephemeral) {
+    for (boolean enabled : List.of(true, false, true)) {
+      var instance =
+          Map.of("ip", "127.0.0.1", "port", 80, "enabled", enabled, "ephemeral", ephemeral);
+      client.request(
+          "Instance",
+          Map.of("serviceName", "cart", "type", "registerInstance", "instance", instance));
+    }
+    assertEquals(List.of("false", "true"), NacosHttpTest.auditedEnabled(namespace));
   }
 
   @Test

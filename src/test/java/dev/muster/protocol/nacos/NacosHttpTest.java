@@ -1,5 +1,6 @@
 package dev.muster.protocol.nacos;
 
+import java.util.UUID;
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
@@ -12,6 +13,8 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import jakarta.inject.Inject;
 import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +34,7 @@ class NacosHttpTest {
 
   @BeforeEach
   void createNamespace() {
-    namespace = Http.namespace();
+    namespace = uniqueNamespace();
   }
 
   @Test
@@ -98,7 +101,7 @@ class NacosHttpTest {
         .body("instances[0].weight", is(0), "instances[0].id", is("127.0.0.1:80@east"));
     assertEquals(List.of(), get("v1/ns/instance/list?serviceName=G@@cart").getList("hosts"));
 
-    ok("PUT", "v2/ns/instance", instance + "&enabled=true");
+    ok("PUT", "v2/ns/instance", instance + "&enabled=true&weight=0.5");
     JsonPath list = get("v3/client/ns/instance/list?serviceName=cart&groupName=G");
     assertEquals(0.5, list.getDouble("data[0].weight"));
     assertEquals(Map.of("a", "1"), list.getMap("data[0].metadata"));
@@ -106,6 +109,78 @@ class NacosHttpTest {
         List.of(), get("v1/ns/instance/list?serviceName=G@@cart&clusters=west").getList("hosts"));
     assertEquals(List.of("cart"), get("v1/ns/service/list?groupName=G").getList("doms"));
     assertEquals(0, get("v2/ns/service/list").getInt("data.count"));
+  }
+
+  @Test
+  void anOperatorsUpdateOutlivesRegistrationsAndIsAudited() {
+    ok("POST", "v1/ns/instance", CART);
+    ok("PUT", "v1/ns/instance", CART + "&enabled=false");
+    ok("POST", "v1/ns/instance", CART);
+    assertEquals(List.of(), hosts().getList("hosts"));
+    ok("DELETE", "v1/ns/instance?" + CART, "");
+    ok("POST", "v1/ns/instance", CART);
+    assertEquals(List.of(), hosts().getList("hosts"));
+    ok("PUT", "v1/ns/instance", CART + "&enabled=true");
+    assertEquals(List.of(80), hosts().getList("hosts.port"));
+    assertEquals(List.of("false", "true"), auditedEnabled(namespace));
+  }
+
+  @Test
+  void auditsRegistrationsThatDisableOrEnable() {
+    for (String enabled : List.of("true", "false", "true", "true")) {
+      ok("POST", "v1/ns/instance", CART + "&enabled=" + enabled);
+    }
+    assertEquals(List.of("false", "true"), auditedEnabled(namespace));
+  }
+
+  @Test
+  void mergesUpdatedMetadataWithTheRegisteredEntries() {
+    String registration = CART + "&weight=3&metadata=zone=a,version=1";
+    ok("POST", "v1/ns/instance", registration);
+    ok("PUT", "v1/ns/instance", CART + "&weight=2&metadata=zone=b,x=1");
+    ok("POST", "v1/ns/instance", registration);
+    assertEquals(Map.of("zone", "b", "version", "1", "x", "1"), metadata());
+    given()
+        .get(Http.API + "/namespaces/" + namespace + "/services/cart/instances")
+        .then()
+        .body("instances[0].zone", is("b"), "instances[0].version", is("1"));
+
+    ok("PATCH", "v1/ns/instance", CART + "&metadata=y=1");
+    assertEquals(Map.of("zone", "a", "version", "1", "y", "1"), metadata());
+    assertEquals(2, hosts().getDouble("hosts[0].weight"));
+
+    String batch = "serviceName=cart&metadata=y=2,version=2";
+    assertEquals(
+        List.of("127.0.0.1:80:unknown:DEFAULT:ephemeral"),
+        JsonPath.from(ok("PUT", "v1/ns/instance/metadata/batch", batch)).getList("updated"));
+    assertEquals(Map.of("zone", "a", "version", "2", "y", "2"), metadata());
+    ok(
+        "DELETE",
+        "v1/ns/instance/metadata/batch",
+        batch + "&instances=[{\"ip\":\"127.0.0.1\",\"port\":80}]");
+    assertEquals(Map.of("zone", "a", "version", "1"), metadata());
+  }
+
+  @Test
+  void identifiesAnInstanceByItsAddressAndPortInAnyCluster() {
+    ok("POST", "v1/ns/instance", CART + "80&clusterName=east");
+    ok("POST", "v1/ns/instance", CART + "&clusterName=west");
+    ok("POST", "v1/ns/instance", CART + "&clusterName=east&weight=5&healthy=false");
+    String beat = "serviceName=cart&beat={\"ip\":\"127.0.0.1\",\"port\":80}";
+    assertEquals(10_200, code("PUT", "v1/ns/instance/beat", beat));
+    assertEquals(List.of(1f, 5f), hosts().getList("hosts.weight"));
+    assertEquals(List.of(true, true), hosts().getList("hosts.healthy"));
+    ok("DELETE", "v1/ns/instance?" + CART, "");
+    assertEquals(List.of(8080), hosts().getList("hosts.port"));
+  }
+
+  @Test
+  void setsTheHealthOfAPersistentInstance() {
+    ok("POST", "v1/ns/instance", CART + "&ephemeral=false&weight=4");
+    ok("PUT", "v1/ns/health/instance", CART + "&healthy=false");
+    assertEquals(List.of(false), hosts().getList("hosts.healthy"));
+    ok("PUT", "v1/ns/health/instance", CART + "&healthy=true");
+    assertEquals(List.of(4f), hosts().getList("hosts.findAll { it.healthy }.weight"));
   }
 
   @Test
@@ -145,6 +220,33 @@ class NacosHttpTest {
         .then()
         .statusCode(400)
         .body(containsString(name));
+  }
+
+  /** Creates a namespace that earlier runs, whose audit records remain, have not used. */
+  static String uniqueNamespace() {
+    String name = "nacos-" + UUID.randomUUID();
+    given().put(Http.API + "/namespaces/" + name).then().statusCode(201);
+    return name;
+  }
+
+  /** Returns the values of {@code enabled} in the audit log, oldest first. */
+  static List<String> auditedEnabled(String namespace) {
+    List<String> values =
+        new ArrayList<>(
+            given()
+                .get(Http.API + "/audit?subject=namespaces/" + namespace + "/services/cart")
+                .jsonPath()
+                .getList("records.facts.enabled", String.class));
+    Collections.reverse(values);
+    return values;
+  }
+
+  private JsonPath hosts() {
+    return get("v1/ns/instance/list?serviceName=cart");
+  }
+
+  private Map<String, String> metadata() {
+    return hosts().getMap("hosts[0].metadata");
   }
 
   private int code(String method, String path, String form) {

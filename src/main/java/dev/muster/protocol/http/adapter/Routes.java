@@ -57,6 +57,10 @@ public final class Routes {
     return add(HttpMethod.POST, template, action, false, handler);
   }
 
+  public Routes patch(String template, Action action, Handler handler) {
+    return add(HttpMethod.PATCH, template, action, false, handler);
+  }
+
   public Routes delete(String template, Action action, Handler handler) {
     return add(HttpMethod.DELETE, template, action, false, handler);
   }

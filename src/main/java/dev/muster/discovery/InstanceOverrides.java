@@ -1,0 +1,133 @@
+package dev.muster.discovery;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.core.Bytes;
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.core.Guard;
+import dev.muster.core.Life;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.Reply;
+import dev.muster.core.State;
+import dev.muster.ledger.Ledger;
+import dev.muster.ledger.RetryLoop;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the values that an operator has set on top of an instance's own registration. They are
+ * kept apart from the instance, so that they apply again when its process restarts. The adapter
+ * decides what they mean, and {@link OverrideReaper} removes them.
+ */
+public final class InstanceOverrides {
+  static final Path ALL = Path.of("/muster/instance-overrides");
+
+  /** Joins the parts of a key into one node name. No name contains it. */
+  private static final String SEPARATOR = " ";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private InstanceOverrides() {}
+
+  /** A change of an override. Its methods may be called several times. */
+  public interface Edit {
+    /** Returns the new override. */
+    Map<String, String> change(Map<String, String> previous);
+
+    /** Returns the instance with the previous override replaced by the new one. */
+    Instance apply(Instance current, Map<String, String> previous, Map<String, String> override);
+  }
+
+  /** Returns an instance's override, which is empty if it has none. */
+  public static Map<String, String> find(State state, InstanceKey key) {
+    Node node = state.tree().find(path(key));
+    SortedMap<String, String> override = new TreeMap<>();
+    if (node != null) {
+      try {
+        JSON.readTree(node.data().array())
+            .forEachEntry((name, value) -> override.put(name, value.asText()));
+      } catch (IOException corrupt) {
+        throw new UncheckedIOException(corrupt);
+      }
+    }
+    return override;
+  }
+
+  /**
+   * Changes an override and its instance in one revision, which it returns. The instance keeps its
+   * lease, health and drain. It may be absent, but its service must exist.
+   */
+  public static CompletableFuture<Long> edit(Ledger ledger, InstanceKey key, Edit edit) {
+    return RetryLoop.run(
+        DiscoveryLimits.ATTEMPTS_MAX,
+        () -> DiscoveryException.contention(key),
+        () -> tryEdit(ledger, key, edit));
+  }
+
+  private static CompletableFuture<@Nullable Long> tryEdit(
+      Ledger ledger, InstanceKey key, Edit edit) {
+    State state = ledger.local();
+    if (state.tree().find(key.servicePath()) == null) {
+      return RetryLoop.retryIfFound(
+          ledger,
+          fresh -> fresh.tree().find(key.servicePath()) != null,
+          DiscoveryException.unknownInstance(key));
+    }
+    Map<String, String> previous = find(state, key);
+    Map<String, String> override = edit.change(previous);
+    List<Change> changes = new ArrayList<>();
+    Node node = state.tree().find(key.path());
+    // Without an instance, a stand-in shows whether the override would be valid for one.
+    Instance current =
+        node == null ? Instance.of("localhost", 1) : StoredInstance.decode(node.data());
+    Instance changed = edit.apply(current, previous, override);
+    if (node != null) {
+      changes.add(new Change.SetData(key.path(), StoredInstance.replace(node.data(), changed)));
+    }
+    changes.add(new Change.Ensure(ALL, Life.persistent()));
+    changes.add(new Change.Put(path(key), encode(override), Change.attributes(Map.of())));
+    return ledger
+        .submit(
+            new Command.Transact(
+                List.of(unchanged(state, key.path()), unchanged(state, path(key))), changes))
+        .thenApply(
+            reply -> {
+              if (reply instanceof Reply.Done done) {
+                return done.revision();
+              }
+              DiscoveryException.throwUnlessConflict((Reply.Refused) reply);
+              return null;
+            });
+  }
+
+  /** Returns the path of the instance that the override with this node name belongs to. */
+  static Path instancePath(String name) {
+    return InstanceKey.SERVICES.resolve(name.replace(SEPARATOR, "/"));
+  }
+
+  private static Path path(InstanceKey key) {
+    return ALL.child(String.join(SEPARATOR, key.namespace(), key.service(), key.id()));
+  }
+
+  private static Guard unchanged(State state, Path path) {
+    Node node = state.tree().find(path);
+    return node == null
+        ? new Guard.Absent(path)
+        : new Guard.Modified(path, node.stat().modifiedRevision());
+  }
+
+  private static Bytes encode(Map<String, String> override) {
+    ObjectNode json = JSON.createObjectNode();
+    override.forEach(json::put);
+    return Bytes.utf8(json.toString());
+  }
+}

@@ -1,0 +1,153 @@
+package dev.muster.protocol.nacos;
+
+import dev.muster.core.Limits;
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.Instance;
+import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.Presence;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.Versioned;
+import dev.muster.service.discovery.InstanceUpdateService;
+import dev.muster.service.discovery.InstanceView;
+import dev.muster.service.discovery.OverrideService;
+import dev.muster.service.discovery.RegistrationService;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The writes to instances that do not depend on a connection. Nacos identifies such an instance by
+ * its address and port, so a heartbeat or a removal finds it even if it names the wrong cluster.
+ */
+@Singleton
+class InstanceWrites {
+  private final RegistrationService registrations;
+  private final InstanceUpdateService updates;
+  private final OverrideService overrides;
+
+  InstanceWrites(
+      RegistrationService registrations, InstanceUpdateService updates, OverrideService overrides) {
+    this.registrations = registrations;
+    this.updates = updates;
+    this.overrides = overrides;
+  }
+
+  /** Registers an instance, which moves it if it was in another cluster. */
+  Uni<?> register(Call call, ServiceId service, Fields instance, Presence presence) {
+    return overrides
+        .register(
+            call, NacosInstances.key(service, instance), NacosInstances.decode(instance), presence)
+        .call(() -> removeFromOtherClusters(call, service, instance));
+  }
+
+  /** Renews a lease and returns the instance. This also ends {@code healthy=false}. */
+  Uni<Instance> renew(Call call, ServiceId service, Fields instance) {
+    return updates
+        .renew(call, NacosInstances.key(service, instance))
+        .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_INSTANCE))
+        .recoverWithUni(
+            unknown ->
+                inOtherClusters(call, service, instance)
+                    .chain(
+                        keys ->
+                            keys.isEmpty()
+                                ? Uni.createFrom().failure(unknown)
+                                : updates.renew(call, keys.get(0))))
+        .map(Versioned::get)
+        .chain(
+            view -> {
+              Instance renewed = view.instance();
+              return view.session() == null || NacosInstances.isHealthy(renewed)
+                  ? Uni.createFrom().item(renewed)
+                  : registrations
+                      .edit(
+                          call,
+                          service.instance(view.id()),
+                          current -> NacosInstances.withHealthy(current, true))
+                      .replaceWith(renewed);
+            });
+  }
+
+  /** Removes an instance. Succeeds if it does not exist. */
+  Uni<?> deregister(Call call, ServiceId service, Fields instance) {
+    return remove(call, NacosInstances.key(service, instance))
+        .call(() -> removeFromOtherClusters(call, service, instance));
+  }
+
+  /** Changes the override of the instance that the request names. */
+  Uni<?> override(Call call, Fields request, OverrideEdit edit) {
+    ServiceId service = ServiceId.of(request);
+    return overrides.edit(
+        call,
+        service.key(),
+        List.of(NacosInstances.key(service, request)),
+        edit,
+        edit.auditFacts());
+  }
+
+  /** Changes the overrides of the listed instances that exist, or of all. Returns those changed. */
+  Uni<List<InstanceView>> overrideAll(Call call, Fields request, OverrideEdit edit) {
+    ServiceId service = ServiceId.of(request);
+    Set<String> listed =
+        request.text("instances").isEmpty()
+            ? Set.of()
+            : request.list("instances", DiscoveryLimits.BULK_MAX).stream()
+                .map(instance -> NacosInstances.key(service, instance).id())
+                .collect(Collectors.toSet());
+    return updates
+        .find(call, Action.INSTANCE_PUT, service.key(), "")
+        .map(
+            all ->
+                all.get().stream()
+                    .filter(view -> listed.isEmpty() || listed.contains(view.id()))
+                    .toList())
+        .invoke(
+            found ->
+                Limits.atMost(
+                    "nacos.instances", found.size(), DiscoveryLimits.BULK_MAX, "instances"))
+        .call(
+            found ->
+                overrides.edit(
+                    call,
+                    service.key(),
+                    found.stream().map(view -> service.instance(view.id())).toList(),
+                    edit,
+                    edit.auditFacts()));
+  }
+
+  private Uni<?> removeFromOtherClusters(Call call, ServiceId service, Fields instance) {
+    return inOtherClusters(call, service, instance)
+        .onItem()
+        .transformToMulti(keys -> Multi.createFrom().iterable(keys))
+        .call(key -> remove(call, key))
+        .collect()
+        .asList();
+  }
+
+  private Uni<List<InstanceKey>> inOtherClusters(Call call, ServiceId service, Fields instance) {
+    String id = NacosInstances.key(service, instance).id();
+    String endpoint = NacosInstances.endpoint(instance);
+    String host = endpoint.substring(0, endpoint.lastIndexOf(':'));
+    return updates
+        .find(call, Action.INSTANCE_PUT, service.key(), host + ":")
+        .map(
+            found ->
+                found.get().stream()
+                    .map(InstanceView::id)
+                    .filter(other -> !other.equals(id) && (other + "@").startsWith(endpoint + "@"))
+                    .map(service::instance)
+                    .toList());
+  }
+
+  private Uni<?> remove(Call call, InstanceKey key) {
+    return registrations
+        .deregister(call, key, null)
+        .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_INSTANCE))
+        .recoverWithNull();
+  }
+}

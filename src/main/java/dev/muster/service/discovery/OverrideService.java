@@ -1,0 +1,117 @@
+package dev.muster.service.discovery;
+
+import dev.muster.core.Node;
+import dev.muster.core.State;
+import dev.muster.discovery.Discovery;
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.InstanceOverrides;
+import dev.muster.discovery.Presence;
+import dev.muster.discovery.Registration;
+import dev.muster.discovery.StoredInstance;
+import dev.muster.ledger.Ledger;
+import dev.muster.ledger.RetryLoop;
+import dev.muster.service.Action;
+import dev.muster.service.Call;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import dev.muster.service.ServiceOperation;
+import dev.muster.service.Versioned;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/** Changes operators' overrides, and registers instances with theirs applied. */
+@Singleton
+public class OverrideService {
+  private final Ledger ledger;
+  private final Discovery discovery;
+
+  OverrideService(Ledger ledger, Discovery discovery) {
+    this.ledger = ledger;
+    this.discovery = discovery;
+  }
+
+  /** Changes the overrides of some instances of a service, each one atomically. */
+  public Uni<Versioned<ServiceKey>> edit(
+      Call call,
+      ServiceKey service,
+      List<InstanceKey> keys,
+      InstanceOverrides.Edit edit,
+      Map<String, String> auditFacts) {
+    describe(call, service, keys, auditFacts);
+    return call.perform(Action.INSTANCE_UPDATE, service.address())
+        .submit(
+            () ->
+                CompletableFuture.allOf(
+                    keys.stream()
+                        .map(key -> InstanceOverrides.edit(ledger, key, edit))
+                        .toArray(CompletableFuture[]::new)),
+            done -> Versioned.at(ledger.local().revision(), service));
+  }
+
+  /** Registers an instance that does not depend on a connection. */
+  public Uni<Versioned<InstanceKey>> register(
+      Call call, InstanceKey key, Overridable instance, Presence presence) {
+    return startRegistration(
+            call, new ServiceKey(key.namespace(), key.service()), Map.of(key, instance))
+        .submit(() -> store(key, instance, presence), done -> Versioned.at(done.revision(), key));
+  }
+
+  /** Starts an operation that is audited if it takes an instance out of traffic or puts it back. */
+  ServiceOperation startRegistration(
+      Call call, ServiceKey service, Map<InstanceKey, ? extends Overridable> instances) {
+    State state = ledger.local();
+    var switched =
+        instances.entrySet().stream()
+            .filter(entry -> switchesTraffic(state, entry.getKey(), entry.getValue()))
+            .toList();
+    if (switched.isEmpty()) {
+      return call.perform(Action.INSTANCE_PUT, service.address());
+    }
+    describe(
+        call,
+        service,
+        switched.stream().map(Map.Entry::getKey).toList(),
+        switched.get(0).getValue().auditFacts());
+    return call.perform(Action.INSTANCE_UPDATE, service.address());
+  }
+
+  /**
+   * Registers an instance, and does so again if its override turns out to have changed. An edit
+   * that commits after the registration updates the instance itself.
+   */
+  CompletableFuture<Discovery.Registered> store(
+      InstanceKey key, Overridable instance, Presence presence) {
+    return RetryLoop.run(
+        DiscoveryLimits.ATTEMPTS_MAX,
+        () -> new ServiceException(ErrorCode.CONTENTION, "The instance keeps changing. Try again."),
+        () -> {
+          Map<String, String> override = InstanceOverrides.find(ledger.local(), key);
+          return discovery
+              .register(key, new Registration(instance.with(override), presence))
+              .thenApply(
+                  done ->
+                      override.equals(InstanceOverrides.find(ledger.local(), key)) ? done : null);
+        });
+  }
+
+  private static boolean switchesTraffic(State state, InstanceKey key, Overridable instance) {
+    Node stored = state.tree().find(key.path());
+    return instance.with(Map.of()).weight() == 0
+        || (stored != null
+            && StoredInstance.decode(stored.data()).weight() == 0
+            && instance.with(InstanceOverrides.find(state, key)).weight() > 0);
+  }
+
+  private static void describe(
+      Call call, ServiceKey service, List<InstanceKey> keys, Map<String, String> details) {
+    Map<String, String> facts = new HashMap<>(details);
+    facts.put("instances", keys.stream().map(InstanceKey::id).collect(Collectors.joining(",")));
+    call.act(Action.INSTANCE_UPDATE, String.join("/", service.address().segments()), facts);
+  }
+}
