@@ -1,5 +1,9 @@
 package dev.muster.config.item;
 
+import java.util.List;
+import dev.muster.format.Problem;
+import dev.muster.format.SourceText;
+import dev.muster.format.parse.PropertiesReader;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.config.ConfigLimits;
@@ -25,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record Content(String type, Bytes data, boolean isSealed) {
   public static final String TYPE_DEFAULT = "application/octet-stream";
+
+  /** The type of an imported file that does not parse. It is stored and served as it is. */
+  public static final String TYPE_OPAQUE = "application/vnd.muster.opaque";
 
   /** Describes the valid types, which must be usable as a {@code Content-Type} header. */
   public static final String TYPE_RULE =
@@ -125,6 +132,21 @@ public record Content(String type, Bytes data, boolean isSealed) {
 
   private static boolean isGenericConf(String item) {
     return GENERIC_CONF.matcher(item.substring(item.lastIndexOf('/') + 1)).matches();
+  }
+
+  public boolean isOpaque() {
+    return type.equals(TYPE_OPAQUE);
+  }
+
+  /** Returns the repeated keys of a valid, unencrypted properties file. Other items have none. */
+  public List<Problem> repeatedKeys(String item) {
+    try {
+      return isSealed || format(item) != Format.PROPERTIES
+          ? List.of()
+          : PropertiesReader.repeatedKeys(SourceText.decode(utf8()));
+    } catch (FormatException malformed) {
+      return List.of();
+    }
   }
 
   public boolean isBlank() {

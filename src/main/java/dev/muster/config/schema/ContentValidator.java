@@ -123,7 +123,13 @@ public final class ContentValidator {
     Content content = reading.content;
     Format format = reading.format;
     if (!format.isStructured() || format == Format.XML || reading.isPlainText()) {
-      return schema.scope() == Scope.PREFIX
+      // Spring clients load an opaque item by its name, so it must not escape the schema.
+      boolean mayBeLayer =
+          content.isOpaque()
+              && Format.ofName(reading.item)
+                  .filter(named -> named == Format.YAML || named == Format.PROPERTIES)
+                  .isPresent();
+      return schema.scope() == Scope.PREFIX && !mayBeLayer
           ? List.of()
           : List.of(
               new Violation(

@@ -50,7 +50,7 @@ public class Transfers {
         items.add(item);
       } catch (IllegalArgumentException invalid) {
         problems.add(
-            new TransferException.Problem(item.name(), String.valueOf(invalid.getMessage())));
+            new TransferException.Problem(item.name(), invalid.getMessage() + InvalidFiles.SKIP_HINT));
       }
     }
     Plan plan = Plan.of(state, namespace, prefix, items, mode);
@@ -85,11 +85,17 @@ public class Transfers {
     try {
       Outcome.Refused refused =
           configs.validateImported(state, namespace, item.name(), item.content(), item.metadata());
-      return refused == null ? null : refused.detail();
+      if (refused == null) {
+        return null;
+      }
+      boolean isMalformed = refused.reason() == Outcome.Reason.INVALID_CONTENT;
+      return refused.detail()
+          + (isMalformed && InvalidFiles.mayReplace(step.before()) ? InvalidFiles.KEEP_HINT : "");
     } catch (InvalidMetadataException invalid) {
       return invalid.field() + ": " + invalid.getMessage();
     } catch (IllegalArgumentException invalid) {
-      return invalid.getMessage();
+      boolean maySkip = step.before() == null && InvalidFiles.isOversized(item);
+      return invalid.getMessage() + (maySkip ? InvalidFiles.SKIP_HINT : "");
     }
   }
 

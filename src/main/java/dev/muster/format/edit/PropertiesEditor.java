@@ -36,20 +36,28 @@ final class PropertiesEditor {
         + text.substring(entry.valueEnd());
   }
 
-  /** Absent if the key is not there. */
+  /** Removes every definition of the key in the document. Returns empty if there is none. */
   static Optional<String> remove(Document document, String key) {
     String text = document.text();
     SourceText source = new SourceText(text);
-    PropertiesReader.Entry entry = entry(source, document, key);
-    if (entry == null) {
+    List<List<PropertiesReader.Entry>> documents = PropertiesReader.allEntries(source);
+    List<PropertiesReader.Entry> all =
+        documents.isEmpty() ? List.of() : documents.get(document.index());
+    List<PropertiesReader.Entry> removed =
+        all.stream().filter(entry -> entry.key().equals(key)).toList();
+    if (removed.isEmpty()) {
       return Optional.empty();
     }
-    String before = text.substring(0, source.lineStart(entry.place().line()));
-    List<Map<String, PropertiesReader.Entry>> documents = PropertiesReader.entries(source);
-    int remaining = documents.size() - (documents.get(document.index()).size() == 1 ? 1 : 0);
+    int remaining = documents.size() - (removed.size() == all.size() ? 1 : 0);
     // A comment that ends up next to a separator disables it. A blank line may keep them apart.
-    for (int end : List.of(source.nextLineStart(entry.valueEnd()), entry.valueEnd())) {
-      String edited = before + text.substring(end);
+    for (boolean leavesBlankLine : List.of(false, true)) {
+      StringBuilder kept = new StringBuilder();
+      int from = 0;
+      for (PropertiesReader.Entry entry : removed) {
+        kept.append(text, from, source.lineStart(entry.place().line()));
+        from = leavesBlankLine ? entry.valueEnd() : source.nextLineStart(entry.valueEnd());
+      }
+      String edited = kept + text.substring(from);
       if (PropertiesReader.countDocuments(new SourceText(edited)) == remaining) {
         return Optional.of(edited);
       }

@@ -12,15 +12,15 @@ import dev.muster.format.Value.Member;
 import dev.muster.format.Value.Scalar;
 import dev.muster.format.Value.ScalarType;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Parses properties like {@link java.util.Properties#load(java.io.Reader)}, but records positions
- * and rejects duplicate keys within a document. Keys stay flat: {@code server.port} is one name.
+ * Parses properties like {@link java.util.Properties#load(java.io.Reader)}, but records positions.
+ * The last definition of a key in a document wins. Keys stay flat: {@code server.port} is one name.
  *
  * <p>Documents are split as in Spring Boot: at an unindented {@code #---} or {@code !---}, unless
  * the previous line is a comment with the same prefix or a comment comes before the next property.
@@ -43,6 +43,9 @@ public final class PropertiesReader {
       int valueEnd,
       boolean separated,
       boolean bare) {}
+
+  /** The entries of each non-empty document, and a warning for each repeated key. */
+  private record Parsed(List<List<Entry>> documents, List<Problem> repeatedKeys) {}
 
   private static final Pattern SEPARATOR = Pattern.compile("[#!]---[ \\t\\f]*");
 
@@ -68,12 +71,12 @@ public final class PropertiesReader {
   }
 
   static List<Value> read(SourceText source) {
-    return entries(source).stream().map(document -> mapping(source, document.values())).toList();
+    return allEntries(source).stream().map(document -> mapping(source, document)).toList();
   }
 
-  private static Value mapping(SourceText source, Collection<Entry> entries) {
+  private static Value mapping(SourceText source, List<Entry> entries) {
     Map<String, Member> members = new LinkedHashMap<>();
-    Span whole = entries.iterator().next().place();
+    Span whole = entries.get(0).place();
     for (Entry entry : entries) {
       Span value = source.span(entry.valueStart(), entry.valueEnd());
       members.put(
@@ -84,22 +87,46 @@ public final class PropertiesReader {
     return new Mapping(members, false, whole);
   }
 
-  /** Returns the entries of each non-empty document in file order, or throws all problems found. */
+  /** Returns the winning entries of each non-empty document, or throws all problems found. */
   public static List<Map<String, Entry>> entries(SourceText source) {
+    return allEntries(source).stream().map(PropertiesReader::byKey).toList();
+  }
+
+  /** Like {@link #entries}, but includes the definitions that a later one overrides. */
+  public static List<List<Entry>> allEntries(SourceText source) {
+    return parse(source).documents();
+  }
+
+  /** Describes the first definitions that override an earlier one in their document. */
+  public static List<Problem> repeatedKeys(SourceText source) {
+    return ParseLimit.call(source, () -> parse(source).repeatedKeys());
+  }
+
+  private static Map<String, Entry> byKey(List<Entry> document) {
+    Map<String, Entry> entries = new LinkedHashMap<>();
+    document.forEach(entry -> entries.put(entry.key(), entry));
+    return entries;
+  }
+
+  private static Parsed parse(SourceText source) {
     PropertiesReader reader = new PropertiesReader(source);
     SizeCounter count = new SizeCounter();
-    List<Map<String, Entry>> documents = new ArrayList<>();
+    List<List<Entry>> documents = new ArrayList<>();
+    Map<String, Entry> defined = new HashMap<>();
+    List<Problem> repeatedKeys = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
     while (reader.advance() && problems.size() < FormatLimits.PROBLEMS_MAX) {
       if (reader.startsDocument || documents.isEmpty()) {
-        documents.add(new LinkedHashMap<>());
+        documents.add(new ArrayList<>());
+        defined = new HashMap<>();
       }
       try {
         Entry entry = reader.entry();
         count.add(1, 1, entry.place());
-        Entry first = documents.get(documents.size() - 1).putIfAbsent(entry.key(), entry);
-        if (first != null) {
-          problems.add(reader.duplicate(entry, first));
+        documents.get(documents.size() - 1).add(entry);
+        Entry earlier = defined.put(entry.key(), entry);
+        if (earlier != null && repeatedKeys.size() < FormatLimits.PROBLEMS_MAX) {
+          repeatedKeys.add(reader.repeated(entry, earlier));
         }
       } catch (FormatException e) {
         problems.addAll(e.problems());
@@ -108,7 +135,7 @@ public final class PropertiesReader {
     if (!problems.isEmpty()) {
       throw new FormatException(problems);
     }
-    return documents;
+    return new Parsed(documents, repeatedKeys);
   }
 
   public static int countDocuments(SourceText source) {
@@ -122,15 +149,16 @@ public final class PropertiesReader {
     return documents;
   }
 
-  private Problem duplicate(Entry entry, Entry first) {
-    Problem problem =
-        Strings.duplicate(entry.key(), entry.place(), first.place()).problems().get(0);
-    return ignoredSeparatorLine < first.place().line()
-        ? problem
-        : Problem.at(
-            entry.place(),
-            "%s The document separator near line %d is ignored because it is next to a comment."
-                .formatted(problem.message(), ignoredSeparatorLine));
+  private Problem repeated(Entry entry, Entry earlier) {
+    String message =
+        "Key '%s' overrides its definition on line %d."
+            .formatted(Strings.shorten(entry.key()), earlier.place().line());
+    return Problem.at(
+        entry.place(),
+        ignoredSeparatorLine < earlier.place().line()
+            ? message
+            : "%s The document separator near line %d is ignored because it is next to a comment."
+                .formatted(message, ignoredSeparatorLine));
   }
 
   /** Gathers the next logical line that is neither blank nor a comment. */

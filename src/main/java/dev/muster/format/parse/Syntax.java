@@ -20,7 +20,7 @@ public final class Syntax {
 
   /**
    * Checks the encoding, the grammar and {@link FormatLimits}. Also rejects duplicate keys within a
-   * document (except in HOCON), XML entity declarations and HOCON includes.
+   * document (except in HOCON and properties), XML entity declarations and HOCON includes.
    *
    * @param contentType supplies the charset
    * @return the problems in file order; most parsers stop at the first

@@ -1,5 +1,13 @@
 package dev.muster.service.config;
 
+import java.util.ArrayList;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import dev.muster.format.Problem;
+import dev.muster.core.Node;
+import dev.muster.config.item.Configs;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.Rollouts;
 import dev.muster.access.Verb;
 import dev.muster.config.Outcome;
 import dev.muster.config.effective.EffectiveConfigs;
@@ -27,7 +35,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Warns a publisher about the effective configurations that fail after its write. */
+/** Warns a publisher about doubtful content, and about configurations that its write breaks. */
 @Singleton
 public class PublishWarnings {
   private static final Content EMPTY = new Content(Format.YAML.contentType(), Bytes.EMPTY);
@@ -75,12 +83,14 @@ public class PublishWarnings {
 
   private <T> Uni<T> withWarnings(
       Call call, ItemKey key, Function<@Nullable List<String>, T> result) {
-    PublishCheck check = check(call, ledger.local(), key.namespace(), Set.of(key.name()));
+    State state = ledger.local();
+    Set<String> items = Set.of(key.name());
+    PublishCheck check = check(call, state, key.namespace(), items);
     boolean needed = check.isNeeded();
     return Workers.run(
         needed,
         () -> {
-          List<String> warnings = needed ? describe(call, check) : List.of();
+          List<String> warnings = concat(needed ? describe(call, check) : List.of(), ofContents(contents(state, key.namespace(), items)));
           return result.apply(warnings.isEmpty() ? null : warnings);
         });
   }
@@ -88,7 +98,45 @@ public class PublishWarnings {
   /** Returns the warnings for a state in which the items have changed. Call it on a worker. */
   public List<String> find(Call call, State state, String namespace, Set<String> items) {
     PublishCheck check = check(call, state, namespace, items);
-    return check.isNeeded() ? describe(call, check) : List.of();
+    return concat(
+        check.isNeeded() ? describe(call, check) : List.of(),
+        ofContents(contents(state, namespace, items)));
+  }
+
+  /** Returns the warnings that contents cause by themselves, by item name. Parses them. */
+  public List<String> ofContents(Map<String, Content> contents) {
+    List<String> warnings = new ArrayList<>();
+    contents.forEach(
+        (item, content) -> {
+          List<Problem> repeated = content.repeatedKeys(item);
+          if (!repeated.isEmpty()) {
+            warnings.add(
+                "%s, line %d: %s%s"
+                    .formatted(
+                        item,
+                        repeated.get(0).line(),
+                        repeated.get(0).message(),
+                        repeated.size() > 1 ? " The file has more repeated keys." : ""));
+          }
+        });
+    return warnings;
+  }
+
+  /** Returns the newest content of each item that exists, which may be a canary. */
+  private static Map<String, Content> contents(State state, String namespace, Set<String> items) {
+    Map<String, Content> contents = new TreeMap<>();
+    for (String item : items) {
+      Rollout rollout = Rollouts.find(state, namespace, item);
+      Node node = rollout == null ? Configs.find(state, namespace, item) : rollout.content();
+      if (node != null) {
+        contents.put(item, Content.of(node));
+      }
+    }
+    return contents;
+  }
+
+  private static List<String> concat(List<String> first, List<String> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
   }
 
   /** Returns the warnings that publishing a request would cause. Its secrets count as empty. */

@@ -1,5 +1,6 @@
 package dev.muster.format.parse;
 
+import dev.muster.format.SourceText;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -46,9 +47,7 @@ class DocumentTest {
   @Test
   void explainsADuplicateCausedByAnIgnoredSeparator() {
     Problem problem =
-        assertThrows(FormatException.class, () -> keys(Format.PROPERTIES, "a=1\n#---\n# prod\na=2"))
-            .problems()
-            .get(0);
+        PropertiesReader.repeatedKeys(new SourceText("a=1\n#---\n# prod\na=2")).get(0);
     assertEquals(4, problem.line());
     assertTrue(problem.message().contains("separator near line 3"), problem.message());
   }

@@ -54,13 +54,8 @@ class PropertiesReaderTest {
     Properties java = new Properties();
     java.load(new StringReader(text));
     Map<String, String> ours = new HashMap<>();
-    try {
-      PropertiesReader.entries(new SourceText(text))
-          .forEach(document -> document.forEach((key, entry) -> ours.put(key, entry.value())));
-    } catch (FormatException e) {
-      assertTrue(e.getMessage().contains("Duplicate key"), e.getMessage());
-      return;
-    }
+    PropertiesReader.entries(new SourceText(text))
+        .forEach(document -> document.forEach((key, entry) -> ours.put(key, entry.value())));
     assertEquals(java, ours, () -> text.replace("\n", "<LF>").replace("\r", "<CR>"));
   }
 

@@ -127,7 +127,8 @@ public record Transfer(
                 "Files such as '"
                     + item
                     + "' are not layers of any application. Import their folder with root=FOLDER,"
-                    + " or name them in muster.include.")
+                    + " or name them in muster.include. Spring clients find them if the folder is in"
+                    + " muster.spring.search-paths.")
         .toList();
   }
 }

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param diff whether the result includes a diff of each text item
  * @param expectedVersion the version that a dry run returned, to fail if items have changed since
+ * @param keepInvalid whether invalid files are kept or skipped, instead of failing the transfer
  */
 public record TransferOptions(
-    Plan.Mode mode, boolean dryRun, boolean diff, @Nullable Long expectedVersion) {}
+    Plan.Mode mode, boolean dryRun, boolean diff, @Nullable Long expectedVersion, boolean keepInvalid) {}

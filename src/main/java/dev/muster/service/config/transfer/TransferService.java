@@ -1,5 +1,9 @@
 package dev.muster.service.config.transfer;
 
+import dev.muster.config.transfer.InvalidFiles;
+import dev.muster.config.item.Content;
+import java.util.Map;
+import java.util.LinkedHashMap;
 import dev.muster.access.Address;
 import dev.muster.access.Verb;
 import dev.muster.config.Outcome;
@@ -129,6 +133,16 @@ public class TransferService {
     return Bundle.of(state, namespace, prefix);
   }
 
+  private static Map<String, Content> contents(Plan plan) {
+    Map<String, Content> contents = new LinkedHashMap<>();
+    for (Plan.Step step : plan.steps()) {
+      if (step.after() != null && !step.isSecret()) {
+        contents.put(step.name(), step.after().content());
+      }
+    }
+    return contents;
+  }
+
   private static long version(State state, String namespace) {
     return state.tree().subtreeRevision(NamespaceNodes.configs(namespace));
   }
@@ -183,10 +197,12 @@ public class TransferService {
     }
 
     private Uni<Versioned<Transfer>> apply(
-        State state, long version, Bundle bundle, Runnable prepare) {
+        State state, long version, Bundle source, Runnable prepare) {
+      Bundle bundle = options.keepInvalid() ? InvalidFiles.keep(state, namespace, source) : source;
       Plan plan = transfers.plan(state, namespace, prefix, bundle, options.mode());
       if (options.dryRun()) {
-        Transfer planned = Transfer.of(namespace, bundle, plan, options, List.of(), List.of());
+        List<String> found = warnings.ofContents(contents(plan));
+        Transfer planned = Transfer.of(namespace, bundle, plan, options, List.of(), found);
         return Uni.createFrom()
             .item(Versioned.at(state.revision(), planned).withVersion(version).largeIf(true));
       }

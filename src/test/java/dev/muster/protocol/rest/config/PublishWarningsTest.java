@@ -1,5 +1,6 @@
 package dev.muster.protocol.rest.config;
 
+import static org.hamcrest.Matchers.equalTo;
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
@@ -93,5 +94,18 @@ class PublishWarningsTest extends EffectiveRequests {
     Http.put(source, "cart.yml", "muster.include: shared/mq.yml");
     Http.put(source, "shared/db.yml", "host: db1");
     warns(send("POST", "copy?from=" + source, "").statusCode(200), "includes 'shared/mq.yml'");
+  }
+
+  @Test
+  void theLastDefinitionOfARepeatedPropertyWinsWithAWarning() {
+    String content = "pool=1\ntimeout=5\npool=3\n";
+    String warning = "shop.properties, line 3: Key 'pool' overrides its definition on line 1.";
+    warns(send("PUT", "configs/shop.properties", content).statusCode(201), warning);
+    send("GET", "effective/shop?as=flat", "").body("pool", equalTo("3"));
+    send("PUT", "properties/shop.properties?key=pool", "4").statusCode(200);
+    send("GET", "effective/shop?as=flat", "").body("pool", equalTo("4"));
+    send("DELETE", "properties/shop.properties?key=pool", "").body("warnings", nullValue());
+    send("GET", "configs/shop.properties", "").body(equalTo("timeout=5\n"));
+    warns(send("PUT", "rollouts/shop.properties?percent=1", content), warning);
   }
 }

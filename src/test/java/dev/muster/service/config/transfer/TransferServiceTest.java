@@ -35,7 +35,7 @@ class TransferServiceTest {
     Call call = new Call(policy, new Caller(identity, "127.0.0.1", "", null, Map.of()));
     Uni<Bundle> source = Uni.createFrom().emitter(emitter -> reads.incrementAndGet());
     return transfers.importBundle(
-        call, "shop", "", source, new TransferOptions(Plan.Mode.MERGE, true, false, null));
+        call, "shop", "", source, new TransferOptions(Plan.Mode.MERGE, true, false, null, false));
   }
 
   private static ErrorCode failure(Uni<?> result) {

@@ -76,7 +76,14 @@ public class TransferResource {
       @Parameter(description = "Reports the changes without applying them") @RestQuery
           boolean dryRun,
       @Parameter(description = "Includes a diff of each text item in `unified`") @RestQuery
-          boolean diff) {
+          boolean diff,
+      @Parameter(
+              description =
+                  "`keep` stores files that do not parse as opaque items and skips those that"
+                      + " cannot be stored; `reject` (default) fails on them")
+          @RestQuery
+          @Schema(enumeration = {"reject", "keep"})
+          @Nullable String invalid) {
     public TransferOptions options() {
       Precondition precondition = precondition();
       if (precondition instanceof Precondition.Absent) {
@@ -88,7 +95,8 @@ public class TransferResource {
           "mirror".equals(mode) ? Plan.Mode.MIRROR : Plan.Mode.MERGE,
           dryRun,
           diff,
-          precondition instanceof Precondition.Modified expected ? expected.revision() : null);
+          precondition instanceof Precondition.Modified expected ? expected.revision() : null,
+ "keep".equals(invalid));
     }
   }
 

@@ -224,4 +224,61 @@ class TransferResourceTest {
     take(Http.namespace(), "", archive).statusCode(200).body("steps", hasSize(0));
     assertEquals('P', archive[0]);
   }
+
+  @Test
+  void importsARepeatedPropertyWithAWarning() {
+    String namespace = Http.namespace();
+    for (String query : new String[] {"?dryRun=true", ""}) {
+      take(namespace, query, Zips.of("shop.properties", "pool=1\npool=3"))
+          .statusCode(200)
+          .body("warnings", contains(containsString("'pool' overrides")));
+    }
+  }
+
+  @Test
+  void keepsInvalidFilesOnRequest() {
+    String namespace = Http.namespace();
+    String template = "{\"timeout\": ${timeout}}";
+    byte[] archive =
+        Zips.of("shop.yml", "timeout: 5", "shop/client.json", template, "map.png", "x".repeat(2 << 20));
+    take(namespace, "", archive)
+        .statusCode(422)
+        .body("problems.message", contains(containsString("invalid=keep"), containsString("invalid=keep")));
+    take(namespace, "?invalid=keep", archive)
+        .statusCode(200)
+        .body("steps.name", contains("shop.yml", "shop/client.json"))
+        .body("skipped.file", contains("map.png"))
+        .body("warnings", contains(containsString("map.png"), containsString("client.json")));
+    take(namespace, "?invalid=keep&mode=mirror", archive).body("unchanged", equalTo(2));
+    assertEquals(template, given().get(Http.item(namespace, "shop/client.json")).asString());
+    assertEquals(
+        "{\"timeout\": 5}",
+        given().get("/ns/" + namespace + "/spring/shop/prod/main/client.json").asString());
+    take(Http.namespace(), "", export(namespace)).statusCode(200).body("created", equalTo(2));
+  }
+
+  @Test
+  void anInvalidFileNeverReplacesOrDeletesAValidItem() {
+    String namespace = Http.namespace();
+    Http.put(namespace, "shop.yml", "timeout: 5");
+    for (String content : new String[] {"timeout: [", "#".repeat(2 << 20)}) {
+      take(namespace, "?invalid=keep&mode=mirror", Zips.of("shop.yml", content))
+          .statusCode(422)
+          .body("problems.file", contains("shop.yml"));
+    }
+    assertEquals("timeout: 5", given().get(Http.item(namespace, "shop.yml")).asString());
+  }
+
+  @Test
+  void keepingAnInvalidLayerDoesNotBypassASchema() {
+    String namespace = Http.namespace();
+    given()
+        .config(Http.AS_IS)
+        .contentType("application/schema+json")
+        .body("{\"type\": \"object\"}")
+        .put(url(namespace, "schemas/shop?scope=prefix"))
+        .then()
+        .statusCode(201);
+    take(namespace, "?invalid=keep", Zips.of("shop/shop.yml", "[a]: b")).statusCode(422);
+  }
 }

@@ -1,0 +1,90 @@
+package dev.muster.config.transfer;
+
+import dev.muster.config.Outcome;
+import dev.muster.config.history.Releases;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.schema.ContentValidator;
+import dev.muster.core.Limits;
+import dev.muster.core.Node;
+import dev.muster.core.State;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Makes a bundle importable although some files are invalid, as in most real repositories. */
+public final class InvalidFiles {
+  static final String KEEP_HINT = " Use invalid=keep to store the file as it is.";
+  static final String SKIP_HINT = " Use invalid=keep to skip the file.";
+
+  private final State state;
+  private final String namespace;
+  private final SortedMap<String, Bundle.Item> items = new TreeMap<>();
+  private final List<Bundle.Skipped> skipped;
+  private final List<String> warnings;
+  private final List<TransferException.Problem> problems;
+
+  private InvalidFiles(State state, String namespace, Bundle bundle) {
+    this.state = state;
+    this.namespace = namespace;
+    skipped = new ArrayList<>(bundle.skipped());
+    warnings = new ArrayList<>(bundle.warnings());
+    problems = new ArrayList<>(bundle.problems());
+  }
+
+  /**
+   * Makes the files that do not parse opaque, and skips those that cannot be stored. An invalid
+   * file that would replace a valid item is a problem, because it is most likely a faulty edit.
+   */
+  public static Bundle keep(State state, String namespace, Bundle bundle) {
+    InvalidFiles files = new InvalidFiles(state, namespace, bundle);
+    bundle.items().values().forEach(files::add);
+    return new Bundle(files.items, files.skipped, files.warnings, files.problems, bundle.origin());
+  }
+
+  static boolean mayReplace(@Nullable Node existing) {
+    return existing == null || Content.of(existing).isOpaque();
+  }
+
+  static boolean isOversized(Bundle.Item item) {
+    return item.content().data().length() > Limits.NODE_DATA_BYTES_MAX;
+  }
+
+  private void add(Bundle.Item item) {
+    String name = item.name();
+    Node existing;
+    try {
+      existing = Configs.find(state, namespace, name);
+      Releases.of(namespace, name);
+    } catch (IllegalArgumentException invalidName) {
+      skip(name, "has a name that an item cannot have");
+      return;
+    }
+    if (isOversized(item) && existing == null) {
+      skip(name, "is larger than " + Limits.NODE_DATA_BYTES_MAX + " bytes");
+      return;
+    }
+    Outcome.Refused malformed =
+        isOversized(item) ? null : ContentValidator.syntaxUnlessBlank(name, item.content());
+    if (malformed == null) {
+      items.put(name, item);
+    } else if (mayReplace(existing)) {
+      Content opaque = new Content(Content.TYPE_OPAQUE, item.content().data());
+      items.put(name, new Bundle.Item(name, opaque, item.metadata()));
+      warnings.add("'%s' is stored as an opaque item. %s".formatted(name, malformed.detail()));
+    } else {
+      problems.add(
+          new TransferException.Problem(
+              name,
+              malformed.detail()
+                  + " An invalid file never replaces a valid item. Fix the file, or delete the item first."));
+    }
+  }
+
+  private void skip(String name, String why) {
+    skipped.add(new Bundle.Skipped(name, why));
+    warnings.add("'%s' is skipped: it %s.".formatted(name, why));
+  }
+}
