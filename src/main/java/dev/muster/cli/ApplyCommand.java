@@ -38,6 +38,12 @@ final class ApplyCommand implements Callable<Integer> {
   @Option(names = "--under", paramLabel = "FOLDER", description = "Apply to this folder only.")
   @Nullable String under;
 
+  @Option(
+      names = "--invalid",
+      paramLabel = "reject|keep",
+      description = "With keep, store files that do not parse and skip oversized ones.")
+  @Nullable String invalid;
+
   @Mixin Attribution attribution = new Attribution();
 
   private final Connection connection;
@@ -70,6 +76,7 @@ final class ApplyCommand implements Callable<Integer> {
             .param("format", "directory")
             .param("mode", prune ? "mirror" : "merge")
             .param("under", under)
+            .param("invalid", invalid)
             .param("dryRun", dryRun)
             .param("diff", dryRun)
             .header("Content-Type", "application/zip")
@@ -99,12 +106,16 @@ final class ApplyCommand implements Callable<Integer> {
           // Following a link could publish any local file, and skipping it could prune its item.
           throw new CliException(
               entry + " is a link or a special file. Replace it with a regular file.");
-        } else if (Files.size(entry) > Limits.NODE_DATA_BYTES_MAX) {
+        } else if (Files.size(entry) > Limits.NODE_DATA_BYTES_MAX && !"keep".equals(invalid)) {
           throw new CliException(
-              entry + " exceeds the item limit of " + Limits.NODE_DATA_BYTES_MAX + " bytes.");
+              "%s exceeds the item limit of %d bytes. Use --invalid=keep to skip it."
+                  .formatted(entry, Limits.NODE_DATA_BYTES_MAX));
         } else {
           zip.putNextEntry(new ZipEntry(prefix + name));
-          Files.copy(entry, zip);
+          try (var content = Files.newInputStream(entry)) {
+            // One byte over the limit is enough for the server to skip the file.
+            zip.write(content.readNBytes(Limits.NODE_DATA_BYTES_MAX + 1));
+          }
           count++;
         }
       }

@@ -153,6 +153,15 @@ class CliTest {
   }
 
   @Test
+  void applyKeepsInvalidFilesOnRequest() throws IOException {
+    file("b.json", "{");
+    file("map.png", "x".repeat(2 << 20));
+    assertContains("--invalid=keep", exits(1, "apply", directory.toString()).err);
+    assertContains("skip map.png", ok("apply", directory.toString(), "--invalid=keep").out);
+    assertEquals(List.of("b.json"), ok("config", "list", "--json").json().findValuesAsText("name"));
+  }
+
+  @Test
   void drainReportsSubscribersThatHaveNotConfirmed() throws IOException {
     given()
         .contentType("application/json")
