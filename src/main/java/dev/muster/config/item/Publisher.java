@@ -1,5 +1,9 @@
 package dev.muster.config.item;
 
+import dev.muster.core.Feature;
+import dev.muster.format.Problem;
+import dev.muster.format.Format;
+import java.util.Map;
 import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
 import dev.muster.config.ParseExecutor;
@@ -111,7 +115,7 @@ public final class Publisher {
     Outcome.@Nullable Refused fault = ContentValidator.syntax(item, content);
     return fault != null
         ? fault
-        : checks.schemas(item, Schemas.covering(state, namespace, item), content);
+        : checkParsed(state, item, Schemas.covering(state, namespace, item), content);
   }
 
   /** See {@link Configs#validateImported}. */
@@ -124,7 +128,22 @@ public final class Publisher {
     Outcome.@Nullable Refused fault = ContentValidator.syntaxUnlessBlank(item, content);
     return fault != null
         ? fault
-        : checks.schemas(item, Schemas.covering(state, namespace, item), content);
+        : checkParsed(state, item, Schemas.covering(state, namespace, item), content);
+  }
+
+  /** Checks well-formed content against the schemas, and that every member can parse it. */
+  private Outcome.@Nullable Refused checkParsed(
+      State state, String item, List<Schema> schemas, Content content) {
+    List<Problem> repeated =
+        state.settings().has(Feature.EXTENDED_CATALOG) ? List.of() : content.repeatedKeys(item);
+    if (repeated.isEmpty()) {
+      return checks.schemas(item, schemas, content);
+    }
+    return new Outcome.Refused(
+        Outcome.Reason.INVALID_CONTENT,
+        repeated.get(0) + " Repeated keys are accepted once every member is upgraded.",
+        -1,
+        Map.of("format", Format.PROPERTIES.contentType(), "problems", repeated));
   }
 
   private static void checkLimits(
@@ -210,7 +229,7 @@ public final class Publisher {
         && holds(state, request, item, edition.content())) {
       return unchanged(request, item);
     }
-    Outcome.@Nullable Refused fault = fault(request, edition, schemas);
+    Outcome.@Nullable Refused fault = fault(state, request, edition, schemas);
     return fault == null
         ? submit(state, request, edition, attributes, node, item)
         : new Writes.Decision.Answer(fault);
@@ -275,7 +294,7 @@ public final class Publisher {
    * Skips validation of a republished ciphertext. Otherwise a caller with publish but not reveal
    * permission could use schemas to probe the secret.
    */
-  private Outcome.@Nullable Refused fault(Request request, Edition edition, List<Schema> schemas) {
+  private Outcome.@Nullable Refused fault(State state, Request request, Edition edition, List<Schema> schemas) {
     if (edition.content().isSealed()) {
       return null;
     }
@@ -285,7 +304,7 @@ public final class Publisher {
             : null;
     return fault != null || edition.check() == Edit.Check.NOTHING
         ? fault
-        : checks.schemas(request.item, schemas, edition.content());
+        : checkParsed(state, request.item, schemas, edition.content());
   }
 
   private static Writes.Decision unchanged(Request request, Node item) {

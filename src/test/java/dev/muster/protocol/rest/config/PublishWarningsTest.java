@@ -1,5 +1,9 @@
 package dev.muster.protocol.rest.config;
 
+import jakarta.inject.Inject;
+import dev.muster.ledger.LocalLedger;
+import dev.muster.core.Command;
+import dev.muster.core.Feature;
 import static org.hamcrest.Matchers.equalTo;
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.contains;
@@ -16,6 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @QuarkusTest
 class PublishWarningsTest extends EffectiveRequests {
+  @Inject LocalLedger ledger;
+
   private ValidatableResponse send(String method, String target, String body) {
     return given()
         .contentType(method.equals("POST") ? "application/json" : "text/plain; charset=utf-8")
@@ -98,6 +104,7 @@ class PublishWarningsTest extends EffectiveRequests {
 
   @Test
   void theLastDefinitionOfARepeatedPropertyWinsWithAWarning() {
+    ledger.submit(new Command.EnableFeature(Feature.EXTENDED_CATALOG)).join();
     String content = "pool=1\ntimeout=5\npool=3\n";
     String warning = "shop.properties, line 3: Key 'pool' overrides its definition on line 1.";
     warns(send("PUT", "configs/shop.properties", content).statusCode(201), warning);

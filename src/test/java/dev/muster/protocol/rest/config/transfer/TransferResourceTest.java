@@ -1,5 +1,9 @@
 package dev.muster.protocol.rest.config.transfer;
 
+import jakarta.inject.Inject;
+import dev.muster.ledger.LocalLedger;
+import dev.muster.core.Command;
+import dev.muster.core.Feature;
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
@@ -23,6 +27,8 @@ import org.junit.jupiter.api.Test;
 
 @QuarkusTest
 class TransferResourceTest {
+  @Inject LocalLedger ledger;
+
   private static String url(String namespace, String what) {
     return Http.API + "/namespaces/" + namespace + "/" + what;
   }
@@ -227,6 +233,7 @@ class TransferResourceTest {
 
   @Test
   void importsARepeatedPropertyWithAWarning() {
+    ledger.submit(new Command.EnableFeature(Feature.EXTENDED_CATALOG)).join();
     String namespace = Http.namespace();
     for (String query : new String[] {"?dryRun=true", ""}) {
       take(namespace, query, Zips.of("shop.properties", "pool=1\npool=3"))
