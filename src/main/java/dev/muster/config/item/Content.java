@@ -1,9 +1,5 @@
 package dev.muster.config.item;
 
-import java.util.List;
-import dev.muster.format.Problem;
-import dev.muster.format.SourceText;
-import dev.muster.format.parse.PropertiesReader;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.config.ConfigLimits;
@@ -15,8 +11,12 @@ import dev.muster.core.Node;
 import dev.muster.format.Encoding;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
+import dev.muster.format.Problem;
+import dev.muster.format.SourceText;
 import dev.muster.format.parse.Documents;
+import dev.muster.format.parse.PropertiesReader;
 import java.nio.charset.Charset;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

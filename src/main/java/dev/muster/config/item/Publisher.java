@@ -1,9 +1,5 @@
 package dev.muster.config.item;
 
-import dev.muster.core.Feature;
-import dev.muster.format.Problem;
-import dev.muster.format.Format;
-import java.util.Map;
 import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
 import dev.muster.config.ParseExecutor;
@@ -21,17 +17,21 @@ import dev.muster.config.secret.Secrets;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
+import dev.muster.core.Feature;
 import dev.muster.core.Guard;
 import dev.muster.core.Life;
 import dev.muster.core.Limits;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
+import dev.muster.format.Format;
+import dev.muster.format.Problem;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.Precondition;
 import dev.muster.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
@@ -294,7 +294,8 @@ public final class Publisher {
    * Skips validation of a republished ciphertext. Otherwise a caller with publish but not reveal
    * permission could use schemas to probe the secret.
    */
-  private Outcome.@Nullable Refused fault(State state, Request request, Edition edition, List<Schema> schemas) {
+  private Outcome.@Nullable Refused fault(
+      State state, Request request, Edition edition, List<Schema> schemas) {
     if (edition.content().isSealed()) {
       return null;
     }

@@ -50,7 +50,8 @@ public class Transfers {
         items.add(item);
       } catch (IllegalArgumentException invalid) {
         problems.add(
-            new TransferException.Problem(item.name(), invalid.getMessage() + InvalidFiles.SKIP_HINT));
+            new TransferException.Problem(
+                item.name(), invalid.getMessage() + InvalidFiles.SKIP_HINT));
       }
     }
     Plan plan = Plan.of(state, namespace, prefix, items, mode);

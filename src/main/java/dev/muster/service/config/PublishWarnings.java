@@ -1,23 +1,20 @@
 package dev.muster.service.config;
 
-import java.util.ArrayList;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-import dev.muster.format.Problem;
-import dev.muster.core.Node;
-import dev.muster.config.item.Configs;
-import dev.muster.config.rollout.Rollout;
-import dev.muster.config.rollout.Rollouts;
 import dev.muster.access.Verb;
 import dev.muster.config.Outcome;
 import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.PublishCheck;
+import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.review.ChangeRequest;
+import dev.muster.config.rollout.Rollout;
+import dev.muster.config.rollout.Rollouts;
 import dev.muster.core.Bytes;
+import dev.muster.core.Node;
 import dev.muster.core.State;
 import dev.muster.format.Format;
+import dev.muster.format.Problem;
 import dev.muster.ledger.Ledger;
 import dev.muster.memory.Heap;
 import dev.muster.service.Addresses;
@@ -27,12 +24,15 @@ import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Warns a publisher about doubtful content, and about configurations that its write breaks. */
@@ -90,7 +90,10 @@ public class PublishWarnings {
     return Workers.run(
         needed,
         () -> {
-          List<String> warnings = concat(needed ? describe(call, check) : List.of(), ofContents(contents(state, key.namespace(), items)));
+          List<String> warnings =
+              concat(
+                  needed ? describe(call, check) : List.of(),
+                  ofContents(contents(state, key.namespace(), items)));
           return result.apply(warnings.isEmpty() ? null : warnings);
         });
   }

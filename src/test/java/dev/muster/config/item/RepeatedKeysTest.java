@@ -26,7 +26,13 @@ class RepeatedKeysTest {
 
   private static Outcome publish(LocalLedger ledger) {
     return new Configs(ledger)
-        .put("shop", "a.properties", "text/plain", Bytes.utf8("a=1\na=2"), Publication.ANONYMOUS, ANY)
+        .put(
+            "shop",
+            "a.properties",
+            "text/plain",
+            Bytes.utf8("a=1\na=2"),
+            Publication.ANONYMOUS,
+            ANY)
         .join();
   }
 }

@@ -1,15 +1,13 @@
 package dev.muster.format.parse;
 
-import dev.muster.format.SourceText;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.format.Format;
-import dev.muster.format.FormatException;
 import dev.muster.format.Problem;
 import dev.muster.format.PropertyView;
+import dev.muster.format.SourceText;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

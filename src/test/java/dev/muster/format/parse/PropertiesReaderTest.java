@@ -1,9 +1,7 @@
 package dev.muster.format.parse;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.format.FormatException;
 import dev.muster.format.SourceText;
 import java.io.IOException;
 import java.io.StringReader;

@@ -76,7 +76,8 @@ class SyntaxTest {
 
   @Test
   void allProblemsOfPropertiesAreTold() {
-    List<Problem> problems = Syntax.check(Format.PROPERTIES, "a=1\na=\\u2\nb=\\u1\n".getBytes(UTF_8));
+    List<Problem> problems =
+        Syntax.check(Format.PROPERTIES, "a=1\na=\\u2\nb=\\u1\n".getBytes(UTF_8));
     assertEquals(List.of(2, 3), problems.stream().map(Problem::line).toList());
   }
 

@@ -11,4 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param keepInvalid whether invalid files are kept or skipped, instead of failing the transfer
  */
 public record TransferOptions(
-    Plan.Mode mode, boolean dryRun, boolean diff, @Nullable Long expectedVersion, boolean keepInvalid) {}
+    Plan.Mode mode,
+    boolean dryRun,
+    boolean diff,
+    @Nullable Long expectedVersion,
+    boolean keepInvalid) {}

@@ -1,16 +1,14 @@
 package dev.muster.service.config.transfer;
 
-import dev.muster.config.transfer.InvalidFiles;
-import dev.muster.config.item.Content;
-import java.util.Map;
-import java.util.LinkedHashMap;
 import dev.muster.access.Address;
 import dev.muster.access.Verb;
 import dev.muster.config.Outcome;
 import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.transfer.Bundle;
+import dev.muster.config.transfer.InvalidFiles;
 import dev.muster.config.transfer.MusterArchive;
 import dev.muster.config.transfer.Plan;
 import dev.muster.config.transfer.Transfers;
@@ -36,7 +34,9 @@ import dev.muster.service.watch.ReadOptions;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.inject.Singleton;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;

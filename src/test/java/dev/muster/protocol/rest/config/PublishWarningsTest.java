@@ -1,19 +1,19 @@
 package dev.muster.protocol.rest.config;
 
-import jakarta.inject.Inject;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.core.Command;
-import dev.muster.core.Feature;
-import static org.hamcrest.Matchers.equalTo;
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
 
+import dev.muster.core.Command;
+import dev.muster.core.Feature;
+import dev.muster.ledger.LocalLedger;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.config.effective.EffectiveRequests;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
+import jakarta.inject.Inject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

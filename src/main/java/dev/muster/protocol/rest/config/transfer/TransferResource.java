@@ -96,7 +96,7 @@ public class TransferResource {
           dryRun,
           diff,
           precondition instanceof Precondition.Modified expected ? expected.revision() : null,
- "keep".equals(invalid));
+          "keep".equals(invalid));
     }
   }
 

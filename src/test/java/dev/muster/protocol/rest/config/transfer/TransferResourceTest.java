@@ -1,9 +1,5 @@
 package dev.muster.protocol.rest.config.transfer;
 
-import jakarta.inject.Inject;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.core.Command;
-import dev.muster.core.Feature;
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
@@ -16,10 +12,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.transfer.TransferLimits;
 import dev.muster.config.transfer.Zips;
+import dev.muster.core.Command;
+import dev.muster.core.Feature;
+import dev.muster.ledger.LocalLedger;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.RequestLimits;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
+import jakarta.inject.Inject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
@@ -247,10 +247,13 @@ class TransferResourceTest {
     String namespace = Http.namespace();
     String template = "{\"timeout\": ${timeout}}";
     byte[] archive =
-        Zips.of("shop.yml", "timeout: 5", "shop/client.json", template, "map.png", "x".repeat(2 << 20));
+        Zips.of(
+            "shop.yml", "timeout: 5", "shop/client.json", template, "map.png", "x".repeat(2 << 20));
     take(namespace, "", archive)
         .statusCode(422)
-        .body("problems.message", contains(containsString("invalid=keep"), containsString("invalid=keep")));
+        .body(
+            "problems.message",
+            contains(containsString("invalid=keep"), containsString("invalid=keep")));
     take(namespace, "?invalid=keep", archive)
         .statusCode(200)
         .body("steps.name", contains("shop.yml", "shop/client.json"))
