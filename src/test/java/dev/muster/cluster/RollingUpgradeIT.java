@@ -1,5 +1,9 @@
 package dev.muster.cluster;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.Map;
+import java.net.URI;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
@@ -14,12 +18,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Upgrades three nodes of the last release under load, one at a time. The history must be
- * linearizable, watchers must miss nothing, and the replicas must end up identical.
+ * linearizable, watchers must miss nothing, and the replicas must end up identical. Features are enabled only after the last node is upgraded.
  */
 @Tag("upgrade")
 class RollingUpgradeIT {
   private static final int WRITES = 100;
   private static final Duration WRITES_WITHIN = Duration.ofSeconds(60);
+
+  private final MusterClient client = new MusterClient(Duration.ofSeconds(30));
 
   @Test
   void losesNothingAndKeepsAcceptingWrites(@TempDir Path data) throws Exception {
@@ -37,6 +43,17 @@ class RollingUpgradeIT {
       workload.start();
       workload.awaitProgress(WRITES, WRITES_WITHIN);
 
+      // A membership change, so that the log and the snapshots contain one.
+      String learner = "/api/v1/cluster/members/n4";
+      URI first = cluster.uris().get(0);
+      client.putJson(first, learner, Map.of("address", "127.0.0.1:" + Ports.free())).expect(200, 201);
+      client.delete(first, learner).expect(200);
+      String registration = "/api/v1/namespaces/upgrade/services/cart/instances/a";
+      client.put(first, "/api/v1/namespaces/upgrade", null).expect(201);
+      client
+          .putJson(first, registration, Map.of("address", "10.0.0.1", "port", 80, "ttlSeconds", 600))
+          .expect(201);
+
       // The leader goes second, so its successor is elected by one node of each version.
       MusterProcess leader = cluster.leader();
       List<MusterProcess> order = new ArrayList<>(cluster.nodes());
@@ -49,11 +66,27 @@ class RollingUpgradeIT {
         workload.throttleDuring(node::awaitFirstOutput);
         node.awaitReady();
         workload.awaitProgress(WRITES, WRITES_WITHIN);
+
+        List<String> old =
+            order.stream().skip(order.indexOf(node) + 1).map(MusterProcess::name).sorted().toList();
+        Await.until(
+            WRITES_WITHIN, () -> "the upgrade waits for " + old, () -> waitsFor(node).equals(old));
+        for (URI each : cluster.uris()) {
+          Await.until(
+              WRITES_WITHIN,
+              () -> "a heartbeat is acknowledged by " + each,
+              () -> client.put(each, registration + "/lease", null).status() == 200);
+        }
       }
 
       long lastRevision = workload.finish();
       assertEquals(List.of(), new Judge(workload).violations(cluster.uris(), lastRevision));
       assertEquals(1, cluster.digests().size(), "the replicas differ");
     }
+  }
+
+  private List<String> waitsFor(MusterProcess node) throws IOException {
+    JsonNode status = client.get(node.uri(), "/api/v1/cluster").expect(200).json();
+    return status.path("upgradeWaitsFor").valueStream().map(JsonNode::asText).toList();
   }
 }

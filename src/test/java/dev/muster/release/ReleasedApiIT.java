@@ -21,18 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReleasedApiIT {
   /** Changes that look breaking but reject no request that the release accepted. */
   private static final Set<String> REVIEWED =
-      Set.of(
-          // The release required these fields too, but did not document it.
-          "changePassword body: requires more fields",
-          "createToken body: requires more fields",
-          "putUser body: requires more fields",
-          // The new patterns accept longer names and more characters.
-          "bulkInstances body register[] service: pattern changed",
-          "bulkInstances body register[] id: pattern changed",
-          "bulkInstances body renew[] service: pattern changed",
-          "bulkInstances body renew[] id: pattern changed",
-          "bulkInstances body deregister[] service: pattern changed",
-          "bulkInstances body deregister[] id: pattern changed");
+      Set.of();
 
   @Test
   void hasNoBreakingChanges() throws IOException {

@@ -26,31 +26,33 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * Records the fixtures of {@link ReleasedDataIT} with the server in {@code -Dmuster.jar}. Each is a
+ * Records the fixtures of {@link ReleasedDataIT} with the server in {@code -Dmuster.jar}, whose commit is the argument. Each is a
  * zip of a data directory, a token, and the responses that the server gave from that directory.
  */
 final class ReleasedData {
   static final Path FIXTURES = Path.of("src", "test", "resources", "release");
   static final ObjectMapper JSON = new ObjectMapper();
   private static final MusterClient CLIENT = new MusterClient(Duration.ofSeconds(30));
+  private static final List<String> RELEASES = List.of("d21ef91", "b0231d67");
   private static final String ZNODE = "/protected";
 
   private ReleasedData() {}
 
   public static void main(String[] arguments) throws Exception {
+    String release = arguments[0];
     try (MusterProcess node = node(Files.createTempDirectory("released-data"))) {
       // Only this start may run the health check, whose target is the node itself.
       node.set("muster.checks.allow", "127.0.0.1").start().awaitReady();
-      String token = write(node);
+      String token = write(node, release);
       node.stop();
       node.set("muster.checks.allow", "");
-      save(node, token, "log.zip");
+      save(node, token, release, "log.zip");
 
       node.set("muster.data.snapshot-log-bytes", "1").start().awaitReady();
       CLIENT.put(node.uri(), "/api/v1/tree/snapshot-trigger", "").expect(201);
-      read(node, token);
+      read(node, token, release);
       node.stop();
-      save(node, token, "snapshot.zip");
+      save(node, token, release, "snapshot.zip");
     }
   }
 
@@ -61,13 +63,15 @@ final class ReleasedData {
   }
 
   /** Sends the writes and returns the token that they create. */
-  private static String write(MusterProcess node) throws Exception {
+  private static String write(MusterProcess node, String release) throws Exception {
     JsonNode session = JSON.createObjectNode();
     String token = "";
+    String consulSession = "";
     long revision = 0;
-    for (String line : requests("PUT|POST|DELETE")) {
+    for (String line : requests(release, "PUT|POST|DELETE")) {
       String[] request =
           line.replace("$session", session.path("id").asText())
+              .replace("$consul", consulSession)
               .replace("$revision", Long.toString(revision))
               .replace("$port", Integer.toString(node.httpPort()))
               .split(" ", 3);
@@ -84,7 +88,7 @@ final class ReleasedData {
               .send(
                   node.uri(),
                   request[0],
-                  "/api/v1" + request[1],
+                  target(request[1]),
                   body,
                   headers.toArray(String[]::new))
               .expect(200, 201, 202, 204);
@@ -93,6 +97,8 @@ final class ReleasedData {
         session = response.json();
       } else if (request[1].equals("/access/tokens")) {
         token = response.json().required("token").asText();
+      } else if (request[1].endsWith("/v1/session/create")) {
+        consulSession = response.json().required("ID").asText();
       }
     }
     ZooKeeper zooKeeper = connect(node);
@@ -106,15 +112,17 @@ final class ReleasedData {
   }
 
   /** Returns every value in the responses to the reads, keyed by request and JSON pointer. */
-  static Map<String, String> read(MusterProcess node, String token) throws Exception {
+  static Map<String, String> read(MusterProcess node, String token, String release) throws Exception {
     Map<String, String> values = new TreeMap<>();
-    for (String line : requests("GET")) {
+    for (String line : requests(release, "GET")) {
       String path = line.split(" ", 2)[1];
       Answer response =
           CLIENT
               .get(
                   node.uri(),
-                  "/api/v1" + path,
+                  target(path),
+                  "Accept",
+                  path.contains("/eureka/") ? "application/json" : "*/*",
                   "Authorization",
                   "Bearer " + token,
                   "Muster-Client",
@@ -122,7 +130,7 @@ final class ReleasedData {
               .expect(200);
       flatten(
           path + " ",
-          response.text().startsWith("{") ? response.json() : new TextNode(response.text()),
+          response.text().matches("(?s)[{\\[].*") ? response.json() : new TextNode(response.text()),
           values);
       if (path.contains("/configs/")) {
         values.put(path + " ETag", String.valueOf(response.etag()));
@@ -160,22 +168,33 @@ final class ReleasedData {
     }
   }
 
-  private static List<String> requests(String methods) throws IOException {
+  private static String target(String path) {
+    return path.startsWith("//") ? path.substring(1) : "/api/v1" + path;
+  }
+
+  /** Returns the requests that the release supports: those before the next release's heading. */
+  private static List<String> requests(String release, String methods) throws IOException {
+    List<String> supported = RELEASES.subList(0, RELEASES.indexOf(release) + 1);
     return Files.readAllLines(FIXTURES.resolve("requests.txt")).stream()
+        .takeWhile(
+            line ->
+                !line.startsWith("# since ")
+                    || supported.stream().anyMatch(each -> line.startsWith("# since " + each)))
         .filter(line -> line.matches("(" + methods + ") .*"))
         .map(line -> line.replace("~", "/namespaces/shop"))
         .toList();
   }
 
   /** Saves the stopped node's data, and the values that stay the same across two restarts. */
-  private static void save(MusterProcess node, String token, String name) throws Exception {
-    Files.deleteIfExists(FIXTURES.resolve(name));
+  private static void save(MusterProcess node, String token, String release, String name) throws Exception {
+    Path file = Files.createDirectories(FIXTURES.resolve(release)).resolve(name);
+    Files.deleteIfExists(file);
     try (FileSystem zip =
-        FileSystems.newFileSystem(FIXTURES.resolve(name), Map.of("create", "true"))) {
+        FileSystems.newFileSystem(file, Map.of("create", "true"))) {
       copy(node.data(), zip.getPath("data"));
-      Map<String, String> values = read(node.start().awaitReady(), token);
+      Map<String, String> values = read(node.start().awaitReady(), token, release);
       node.stop();
-      values.entrySet().retainAll(read(node.start().awaitReady(), token).entrySet());
+      values.entrySet().retainAll(read(node.start().awaitReady(), token, release).entrySet());
       node.stop();
       values.keySet().removeIf(key -> key.endsWith("/millisLeft"));
       Files.writeString(zip.getPath("token"), token);

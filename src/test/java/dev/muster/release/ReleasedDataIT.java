@@ -17,15 +17,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Opens data directories that the last release wrote. See {@link ReleasedData}. */
+/** Opens data directories that each release wrote. See {@link ReleasedData}. */
 class ReleasedDataIT {
   private final MusterClient client = new MusterClient(Duration.ofSeconds(30));
 
   @ParameterizedTest
-  @CsvSource({"log.zip, true", "snapshot.zip, false"})
-  void servesWhatTheReleaseServed(String fixture, boolean replaysWholeLog, @TempDir Path directory)
+  @CsvSource({"d21ef91, log.zip, true", "d21ef91, snapshot.zip, false", "b0231d67, log.zip, true", "b0231d67, snapshot.zip, false"})
+  void servesWhatTheReleaseServed(String release, String fixture, boolean replaysWholeLog, @TempDir Path directory)
       throws Exception {
-    try (FileSystem zip = FileSystems.newFileSystem(ReleasedData.FIXTURES.resolve(fixture));
+    try (FileSystem zip = FileSystems.newFileSystem(ReleasedData.FIXTURES.resolve(release).resolve(fixture));
         MusterProcess node = ReleasedData.node(directory.resolve("data"))) {
       ReleasedData.copy(zip.getPath("data"), node.data());
       // The stored check points at a port that is no longer ours.
@@ -34,7 +34,7 @@ class ReleasedDataIT {
 
       JsonNode expected =
           ReleasedData.JSON.readTree(Files.readString(zip.getPath("responses.json")));
-      Map<String, String> actual = ReleasedData.read(node, Files.readString(zip.getPath("token")));
+      Map<String, String> actual = ReleasedData.read(node, Files.readString(zip.getPath("token")), release);
       assertFalse(expected.isEmpty());
       assertAll(
           expected.properties().stream()
