@@ -1,24 +1,25 @@
 package dev.muster.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
-import java.util.Map;
-import java.net.URI;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Upgrades three nodes of the last release under load, one at a time. The history must be
- * linearizable, watchers must miss nothing, and the replicas must end up identical. Features are enabled only after the last node is upgraded.
+ * linearizable, watchers must miss nothing, and the replicas must end up identical. Features are
+ * enabled only after the last node is upgraded.
  */
 @Tag("upgrade")
 class RollingUpgradeIT {
@@ -46,12 +47,15 @@ class RollingUpgradeIT {
       // A membership change, so that the log and the snapshots contain one.
       String learner = "/api/v1/cluster/members/n4";
       URI first = cluster.uris().get(0);
-      client.putJson(first, learner, Map.of("address", "127.0.0.1:" + Ports.free())).expect(200, 201);
+      client
+          .putJson(first, learner, Map.of("address", "127.0.0.1:" + Ports.free()))
+          .expect(200, 201);
       client.delete(first, learner).expect(200);
       String registration = "/api/v1/namespaces/upgrade/services/cart/instances/a";
       client.put(first, "/api/v1/namespaces/upgrade", null).expect(201);
       client
-          .putJson(first, registration, Map.of("address", "10.0.0.1", "port", 80, "ttlSeconds", 600))
+          .putJson(
+              first, registration, Map.of("address", "10.0.0.1", "port", 80, "ttlSeconds", 600))
           .expect(201);
 
       // The leader goes second, so its successor is elected by one node of each version.

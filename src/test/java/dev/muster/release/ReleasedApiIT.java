@@ -20,8 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Compares the packaged OpenAPI document with that of the last release. */
 class ReleasedApiIT {
   /** Changes that look breaking but reject no request that the release accepted. */
-  private static final Set<String> REVIEWED =
-      Set.of();
+  private static final Set<String> REVIEWED = Set.of();
 
   @Test
   void hasNoBreakingChanges() throws IOException {

@@ -26,8 +26,9 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * Records the fixtures of {@link ReleasedDataIT} with the server in {@code -Dmuster.jar}, whose commit is the argument. Each is a
- * zip of a data directory, a token, and the responses that the server gave from that directory.
+ * Records the fixtures of {@link ReleasedDataIT} with the server in {@code -Dmuster.jar}, whose
+ * commit is the argument. Each is a zip of a data directory, a token, and the responses that the
+ * server gave from that directory.
  */
 final class ReleasedData {
   static final Path FIXTURES = Path.of("src", "test", "resources", "release");
@@ -86,11 +87,7 @@ final class ReleasedData {
       Answer response =
           CLIENT
               .send(
-                  node.uri(),
-                  request[0],
-                  target(request[1]),
-                  body,
-                  headers.toArray(String[]::new))
+                  node.uri(), request[0], target(request[1]), body, headers.toArray(String[]::new))
               .expect(200, 201, 202, 204);
       revision = response.revision();
       if (request[1].equals("/sessions")) {
@@ -112,7 +109,8 @@ final class ReleasedData {
   }
 
   /** Returns every value in the responses to the reads, keyed by request and JSON pointer. */
-  static Map<String, String> read(MusterProcess node, String token, String release) throws Exception {
+  static Map<String, String> read(MusterProcess node, String token, String release)
+      throws Exception {
     Map<String, String> values = new TreeMap<>();
     for (String line : requests(release, "GET")) {
       String path = line.split(" ", 2)[1];
@@ -186,11 +184,11 @@ final class ReleasedData {
   }
 
   /** Saves the stopped node's data, and the values that stay the same across two restarts. */
-  private static void save(MusterProcess node, String token, String release, String name) throws Exception {
+  private static void save(MusterProcess node, String token, String release, String name)
+      throws Exception {
     Path file = Files.createDirectories(FIXTURES.resolve(release)).resolve(name);
     Files.deleteIfExists(file);
-    try (FileSystem zip =
-        FileSystems.newFileSystem(file, Map.of("create", "true"))) {
+    try (FileSystem zip = FileSystems.newFileSystem(file, Map.of("create", "true"))) {
       copy(node.data(), zip.getPath("data"));
       Map<String, String> values = read(node.start().awaitReady(), token, release);
       node.stop();

@@ -22,10 +22,17 @@ class ReleasedDataIT {
   private final MusterClient client = new MusterClient(Duration.ofSeconds(30));
 
   @ParameterizedTest
-  @CsvSource({"d21ef91, log.zip, true", "d21ef91, snapshot.zip, false", "b0231d67, log.zip, true", "b0231d67, snapshot.zip, false"})
-  void servesWhatTheReleaseServed(String release, String fixture, boolean replaysWholeLog, @TempDir Path directory)
+  @CsvSource({
+    "d21ef91, log.zip, true",
+    "d21ef91, snapshot.zip, false",
+    "b0231d67, log.zip, true",
+    "b0231d67, snapshot.zip, false"
+  })
+  void servesWhatTheReleaseServed(
+      String release, String fixture, boolean replaysWholeLog, @TempDir Path directory)
       throws Exception {
-    try (FileSystem zip = FileSystems.newFileSystem(ReleasedData.FIXTURES.resolve(release).resolve(fixture));
+    try (FileSystem zip =
+            FileSystems.newFileSystem(ReleasedData.FIXTURES.resolve(release).resolve(fixture));
         MusterProcess node = ReleasedData.node(directory.resolve("data"))) {
       ReleasedData.copy(zip.getPath("data"), node.data());
       // The stored check points at a port that is no longer ours.
@@ -34,7 +41,8 @@ class ReleasedDataIT {
 
       JsonNode expected =
           ReleasedData.JSON.readTree(Files.readString(zip.getPath("responses.json")));
-      Map<String, String> actual = ReleasedData.read(node, Files.readString(zip.getPath("token")), release);
+      Map<String, String> actual =
+          ReleasedData.read(node, Files.readString(zip.getPath("token")), release);
       assertFalse(expected.isEmpty());
       assertAll(
           expected.properties().stream()
