@@ -48,7 +48,8 @@ public interface ClusterMembership {
 
   /**
    * Promotes a learner and then removes the voter it replaces. If the second step fails, both are
-   * voters until the call is repeated.
+   * voters until the call is repeated, and the outcome is {@link
+   * UnavailableException.Outcome#UNKNOWN}.
    */
   CompletableFuture<Void> replace(String voter, String learner);
 

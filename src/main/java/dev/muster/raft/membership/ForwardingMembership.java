@@ -78,17 +78,34 @@ public final class ForwardingMembership implements ClusterMembership {
 
   @Override
   public CompletableFuture<Void> replace(String voter, String learner) {
-    return submit(Kind.PROMOTE_REPLACEMENT, learner, voter).thenCompose(promoted -> remove(voter));
+    return submit(Kind.PROMOTE_REPLACEMENT, learner, voter)
+        .thenCompose(promoted -> removeReplaced(voter, learner));
+  }
+
+  /** The promotion has committed, so no failure may claim that nothing has changed. */
+  private CompletableFuture<Void> removeReplaced(String voter, String learner) {
+    return remove(voter)
+        .exceptionally(
+            failure -> {
+              if (unwrap(failure) instanceof MembershipException rejected
+                  && rejected.reason() == Reason.UNKNOWN_MEMBER) {
+                return null;
+              }
+              throw new UnavailableException(
+                  Outcome.UNKNOWN,
+                  "%s was promoted, but %s may still be a voter. Repeat the request. The removal failed with: %s"
+                      .formatted(learner, voter, unwrap(failure).getMessage()));
+            });
   }
 
   @Override
   public CompletableFuture<String> transferLeadership(@Nullable String target) {
     String name = Objects.requireNonNullElse(target, "");
     return submit(Kind.TRANSFER, name, "")
-        .thenCompose(steppedDown -> ledger.fresh())
+        .thenCompose(steppedDown -> ledger.fresh().handle((state, failure) -> failure == null))
         .thenApply(
             committedByNewLeader -> {
-              String leader = ledger.status().leader();
+              String leader = committedByNewLeader ? ledger.status().leader() : null;
               if (leader == null || !(name.isEmpty() || name.equals(leader))) {
                 throw ChangeFailures.outcomeUnknown();
               }
