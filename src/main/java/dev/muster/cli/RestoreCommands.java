@@ -28,7 +28,8 @@ record RestoreCommands(Connection connection, Terminal terminal) {
             + directory
             + ". Revisions continue from "
             + revision
-            + ". If you use secrets, start the node with the same master keys.");
+            + ". Start the node with all voters in muster.cluster.members and with"
+            + " muster.cluster.join=false. If you use secrets, it needs the same master keys.");
   }
 
   @Command(description = "Restore a namespace's items. Shows the differences first.")

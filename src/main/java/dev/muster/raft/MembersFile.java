@@ -28,12 +28,16 @@ final class MembersFile {
     Path directory = Files.createDirectories(config.directory());
     Path file = directory.resolve(FILE);
     if (!Files.exists(file)) {
-      boolean restored = Files.exists(directory.resolve(Stack.LOG_DIRECTORY));
+      if (config.join() && Files.exists(directory.resolve(Stack.LOG_DIRECTORY))) {
+        throw new IllegalStateException(
+            ("The data in %s was restored from a backup, which has no member list, and with"
+                    + " muster.cluster.join=true the list in the settings (%s) may be incomplete."
+                    + " List all voters of the restored cluster in muster.cluster.members, and"
+                    + " start this node once with muster.cluster.join=false.")
+                .formatted(directory, String.join(",", config.members())));
+      }
       SmallFile.write(
-          file,
-          config.join() && !restored
-              ? Configuration.NONE.encode()
-              : String.join(",", config.members()));
+          file, config.join() ? Configuration.NONE.encode() : String.join(",", config.members()));
     }
     String text = Files.readString(file).trim();
     if (!text.contains("=")) {

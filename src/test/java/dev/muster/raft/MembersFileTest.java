@@ -49,8 +49,10 @@ class MembersFileTest {
   }
 
   @Test
-  void aRestoredNodeTakesItsMembersFromTheSettings() throws Exception {
+  void aRestoredNodeTakesItsMembersFromTheSettingsOnlyWithoutJoin() throws Exception {
     Files.createDirectory(directory.resolve(Stack.LOG_DIRECTORY));
+    assertThrows(IllegalStateException.class, () -> MembersFile.load(settings(true)));
+    assertEquals(List.of("a", "b"), MembersFile.load(settings(false)).voters());
     assertEquals(List.of("a", "b"), MembersFile.load(settings(true)).voters());
   }
 
