@@ -78,16 +78,25 @@ final class ClusterMembers {
                             + self
                             + "' (muster.node.name), but lists only "
                             + members.stream().map(Member::name).toList()));
+    String bindAddress = config.cluster().bindAddress().orElse(own.host);
+    MemberFiles tls = tls(config.cluster().tls());
+    // A single node listens if it safely can, so that a cluster it belongs to can reach it.
+    boolean listens =
+        members.size() > 1
+            || config.cluster().join()
+            || Exposure.allowsClusterPort(bindAddress, tls, config);
     return new RaftConfig(
         config.cluster().name(),
         self,
         members.stream().map(Member::name).toList(),
-        config.cluster().bindAddress().orElse(own.host),
+        bindAddress,
         own.port,
-        members.stream().map(member -> member.host + ":" + member.port).toList(),
+        listens
+            ? members.stream().map(member -> member.host + ":" + member.port).toList()
+            : List.of(),
         directory,
         config.data().snapshotLogBytes(),
-        tls(config.cluster().tls()),
+        tls,
         config.cluster().join());
   }
 

@@ -2,9 +2,11 @@ package dev.muster.boot;
 
 import dev.muster.access.Admittance;
 import dev.muster.raft.RaftConfig;
+import dev.muster.raft.tls.MemberFiles;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import org.eclipse.microprofile.config.Config;
+import org.jspecify.annotations.Nullable;
 
 /** Who can reach this node, and so whom it lets in. */
 final class Exposure {
@@ -58,10 +60,7 @@ final class Exposure {
    * @throws CannotStartException if others could, and nobody wants so
    */
   static void ofMembers(RaftConfig raft, MusterConfig muster) {
-    if (raft.hasClusterPort()
-        && raft.tls() == null
-        && !muster.insecure().plainMembers()
-        && !isLoopback(raft.bindAddress())) {
+    if (raft.hasClusterPort() && !allowsClusterPort(raft.bindAddress(), raft.tls(), muster)) {
       throw new CannotStartException(
           StartFailures.CONFIGURATION,
           "The cluster port on "
@@ -72,6 +71,11 @@ final class Exposure {
               + " set muster.insecure.plain-members=true.",
           null);
     }
+  }
+
+  /** Returns whether a cluster port on this address is protected, or allowed to be unprotected. */
+  static boolean allowsClusterPort(String address, @Nullable MemberFiles tls, MusterConfig muster) {
+    return tls != null || muster.insecure().plainMembers() || isLoopback(address);
   }
 
   /**

@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param cluster its name, 1 to 64 characters: nothing is heard from members of others
  * @param raftId this member; one of {@code members}
  * @param members the founding members, or with {@code join} the members to contact
- * @param bindAddress the address Raft listens on (unused by a single member)
+ * @param bindAddress the address Raft listens on (unused without a cluster port)
  * @param port the port Raft listens on; 0 for any free one
- * @param initialHosts the members' addresses as {@code host:port}, in the same order
+ * @param initialHosts the members' addresses as {@code host:port}, in the same order; empty for a
+ *     single node without a cluster port
  * @param directory the log, the vote and the snapshots
  * @param snapshotLogBytes the log size that starts a snapshot
  * @param tls how members know each other; null if whoever reaches the port is one
@@ -96,7 +97,7 @@ public record RaftConfig(
 
   /** Returns whether this node listens for other members. */
   public boolean hasClusterPort() {
-    return join || members.size() > 1;
+    return join || !initialHosts.isEmpty();
   }
 
   /** Returns a member's configured address, with an IPv6 host in brackets, or empty without one. */

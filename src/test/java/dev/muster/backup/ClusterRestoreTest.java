@@ -77,6 +77,29 @@ class ClusterRestoreTest {
   }
 
   @Test
+  void aClusterThatGrewFromOneNodeIsRestoredAsOneCluster() throws Exception {
+    RaftConfig withAllMembers = configs.get("n1");
+    configs.replaceAll((name, config) -> listingUpToItself(config, true));
+    long revision = restore("n1", 1);
+    var refused = assertThrows(IllegalStateException.class, () -> open(configs.get("n1")).close());
+    assertTrue(refused.getMessage().contains("muster.cluster.join=false"), refused.getMessage());
+
+    configs.put("n1", withAllMembers);
+    start("n1", "n2", "n3");
+    assertEquals(revision + 1, write("n3", "restored"));
+    awaitVoters();
+
+    // The first node loses its disk, and starts with its earlier list and without join.
+    moveAside("n1");
+    configs.put("n1", listingUpToItself(withAllMembers, false));
+    start("n1");
+    assertEquals(revision + 2, write("n1", "rejoined"));
+    for (RaftLedger node : nodes.values()) {
+      assertEquals(List.of("n1", "n2", "n3"), node.status().voters());
+    }
+  }
+
+  @Test
   void oldAndRestoredMembersDoNotMix() throws Exception {
     start("n1", "n2", "n3");
     write("n1", "old");
@@ -172,17 +195,32 @@ class ClusterRestoreTest {
   private void start(String... names) {
     LoopbackMembers.start(
         Stream.of(names).map(configs::get).toList(),
-        config ->
-            nodes.put(
-                config.raftId(),
-                assertDoesNotThrow(
-                    () ->
-                        RaftLedger.start(
-                            config,
-                            LogOptions.defaults(),
-                            Duration.ofSeconds(30),
-                            LedgerListener.NONE,
-                            (reason, message, cause) -> halts.add(message)))));
+        config -> nodes.put(config.raftId(), assertDoesNotThrow(() -> open(config))));
+  }
+
+  private RaftLedger open(RaftConfig config) throws Exception {
+    return RaftLedger.start(
+        config,
+        LogOptions.defaults(),
+        Duration.ofSeconds(30),
+        LedgerListener.NONE,
+        (reason, message, cause) -> halts.add(message));
+  }
+
+  /** Returns the settings that a member has after the cluster grew one node at a time. */
+  private static RaftConfig listingUpToItself(RaftConfig config, boolean join) {
+    int count = config.members().indexOf(config.raftId()) + 1;
+    return new RaftConfig(
+        config.cluster(),
+        config.raftId(),
+        config.members().subList(0, count),
+        config.bindAddress(),
+        config.port(),
+        config.initialHosts().subList(0, count),
+        config.directory(),
+        config.snapshotLogBytes(),
+        null,
+        join);
   }
 
   private void awaitVoters() throws Exception {

@@ -63,6 +63,20 @@ class ExposureTest {
 
   @ParameterizedTest
   @CsvSource({
+    "'', false",
+    "muster.cluster.members=n1@127.0.0.1:1, true",
+    "muster.cluster.members=n1@10.0.0.1:1, false",
+    "muster.cluster.members=n1@10.0.0.1:1 muster.insecure.plain-members=true, true"
+  })
+  void aSingleNodeOpensItsClusterPortOnlyIfThatIsAllowed(String settings, boolean opens) {
+    MusterConfig muster = Settings.of(settings).muster();
+    RaftConfig raft = ClusterMembers.raftConfig(muster);
+    Exposure.ofMembers(raft, muster);
+    assertEquals(opens, raft.hasClusterPort());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "'', true", // a cluster of its own listens for nobody
     "muster.cluster.members=n1@127.0.0.1:1;n2@127.0.0.1:2;n3@127.0.0.1:3, true",
     "muster.cluster.members=n1@10.0.0.1:1;n2@10.0.0.2:1;n3@10.0.0.3:1, false",

@@ -46,9 +46,8 @@ import org.jspecify.annotations.Nullable;
  *       elected otherwise.
  *   <li><em>Nothing is acknowledged to a leader that was replaced with a former life's help.</em>
  *       Who helped to elect or to commit in a term did so in a majority, of which one that
- *       remembers has told its term: ours is not older. An election that was not over when it told
- *       ends within less than {@link Election#ROUND_NANOS} twice, before a new life is listened to
- *       ({@link Contacts}).
+ *       remembers has told its term: ours is not older. A vote that it casts after it told exposes
+ *       the former life's vote ({@link Generations}).
  *   <li><em>Afterwards it knows it all.</em> Entries committed in earlier terms are in the leader's
  *       log before its first own one. Entries of this term that our former life helped to commit:
  *       the leader drops that life's late acknowledgements when it sees the new one, and speaks to
@@ -77,11 +76,11 @@ public final class Abstention {
   /** Beside the log, as long as the member abstains. */
   public static final String MARKER = "abstaining";
 
-  private final @Nullable Path marker;
+  private final @Nullable Path directory;
   private boolean abstaining;
 
-  private Abstention(@Nullable Path marker, boolean abstaining) {
-    this.marker = marker;
+  private Abstention(@Nullable Path directory, boolean abstaining) {
+    this.directory = directory;
     this.abstaining = abstaining;
   }
 
@@ -93,19 +92,18 @@ public final class Abstention {
    */
   public static Abstention in(Path directory, Path log) throws IOException {
     Files.createDirectories(directory);
-    Path marker = directory.resolve(MARKER);
-    if (Files.exists(marker)) {
-      return new Abstention(marker, true);
+    if (Files.exists(directory.resolve(MARKER))) {
+      return new Abstention(directory, true);
     }
     if (Files.exists(log)) {
       try (Stream<Path> files = Files.list(log)) {
         if (files.findAny().isPresent()) {
-          return new Abstention(marker, false);
+          return new Abstention(directory, false);
         }
       }
     }
     begin(directory);
-    return new Abstention(marker, true);
+    return new Abstention(directory, true);
   }
 
   /** Makes the directory's member abstain from its next start, even if it has a log. */
@@ -124,13 +122,23 @@ public final class Abstention {
     return abstaining;
   }
 
+  /** Returns the directory of the marker, or null without one. */
+  @Nullable Path directory() {
+    return directory;
+  }
+
+  /** Makes the running member abstain again. */
+  void resume() throws IOException {
+    if (directory != null) {
+      begin(directory);
+    }
+    abstaining = true;
+  }
+
   void end() throws IOException {
-    if (marker != null) {
-      Files.deleteIfExists(marker);
-      Path directory = marker.getParent();
-      if (directory != null) {
-        force(directory);
-      }
+    if (directory != null) {
+      Files.deleteIfExists(directory.resolve(MARKER));
+      force(directory);
     }
     abstaining = false;
   }

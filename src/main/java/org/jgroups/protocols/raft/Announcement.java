@@ -2,24 +2,38 @@ package org.jgroups.protocols.raft;
 
 import dev.muster.raft.membership.Configuration;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import org.jgroups.Message;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sender's configurations, carried by every ping. They reach the nodes that the log does not:
- * new, emptied and removed members, and those that do not know the current leader as a member.
+ * The sender's view of the members, carried by pings, votes and election results. It reaches the
+ * nodes that the log does not: new, emptied and removed members, and those that do not know the
+ * current leader as a member.
+ *
+ * @param generations see {@link Generations}; null from a version without them
  */
 @NullMarked
-record Announcement(Configuration committed, Configuration latest) {
+record Announcement(
+    Configuration committed, Configuration latest, @Nullable Map<String, Long> generations) {
+  /** Stands in for the announcement of a version that sends none. */
+  static final Announcement NONE = new Announcement(Configuration.NONE, Configuration.NONE, null);
 
-  byte[] encode() {
-    return (committed.encode() + "\n" + latest.encode()).getBytes(StandardCharsets.UTF_8);
+  /** Returns a member's generation. An older version's passes every check. */
+  long generationOf(String member) {
+    return generations == null ? Long.MAX_VALUE : generations.getOrDefault(member, 0L);
   }
 
-  /** Returns null unless the message is a ping with a readable announcement. */
+  byte[] encode() {
+    String text = committed.encode() + "\n" + latest.encode();
+    return (generations == null ? text : text + "\n" + Generations.encode(generations))
+        .getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Returns null unless the message is a signal with a readable announcement. */
   static @Nullable Announcement in(Message message, RaftHeader header) {
-    if (!(header instanceof RaftSignal signal && signal.kind == RaftSignal.Kind.PING)
+    if (!(header instanceof RaftSignal signal && signal.kind != RaftSignal.Kind.SNAPSHOT_CHUNK)
         || !message.hasArray()
         || message.getLength() == 0) {
       return null;
@@ -34,7 +48,10 @@ record Announcement(Configuration committed, Configuration latest) {
     try {
       return lines.length < 2
           ? null
-          : new Announcement(Configuration.decode(lines[0]), Configuration.decode(lines[1]));
+          : new Announcement(
+              Configuration.decode(lines[0]),
+              Configuration.decode(lines[1]),
+              lines.length == 2 ? null : Generations.decode(lines[2]));
     } catch (IllegalArgumentException unreadable) {
       return null; // The sender is then treated like one that runs an unsupported version.
     }

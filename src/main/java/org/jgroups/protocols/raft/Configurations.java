@@ -50,6 +50,11 @@ final class Configurations {
     return latest.contains(name) || committed.contains(name);
   }
 
+  /** Returns whether this node founds a cluster alone and has never had another member. */
+  boolean isSoleFounder() {
+    return latest.version() == 0 && latest.members().size() == 1 && latest.contains(raft.raftId());
+  }
+
   /** Returns a hash of the voters' names, never 0. */
   long votersHash() {
     return UUID.nameUUIDFromBytes(

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -81,6 +82,7 @@ final class Contacts {
     boolean warned;
     boolean abstaining;
     boolean announced;
+    long generation;
 
     Contact(Address address, long now) {
       this.address = address;
@@ -115,12 +117,20 @@ final class Contacts {
   }
 
   /** Records what a member's ping says about it. */
-  void pinged(String member, boolean abstaining, boolean announced) {
+  void pinged(String member, boolean abstaining, @Nullable Announcement announcement) {
     Contact contact = contacts.get(member);
     if (contact != null) {
       contact.abstaining = abstaining;
-      contact.announced = announced;
+      contact.announced = announcement != null;
+      contact.generation =
+          Objects.requireNonNullElse(announcement, Announcement.NONE).generationOf(member);
     }
+  }
+
+  /** Returns the generation in the last ping of the member's current process, or 0. */
+  long generationOf(String member) {
+    Contact contact = contacts.get(member);
+    return contact == null ? 0 : contact.generation;
   }
 
   /** Returns whether this process of the member has sent an {@link Announcement}. */

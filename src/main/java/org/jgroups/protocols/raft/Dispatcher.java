@@ -2,6 +2,7 @@ package org.jgroups.protocols.raft;
 
 import dev.muster.raft.log.NoSpaceException;
 import dev.muster.raft.membership.Configuration;
+import java.util.Objects;
 import org.jgroups.Address;
 import org.jgroups.Message;
 import org.jgroups.raft.util.Utils;
@@ -33,8 +34,21 @@ final class Dispatcher {
     if (from == null || member == null || !admits(from, member, header, announcement)) {
       return;
     }
-    if (header instanceof RaftSignal signal
-        && handleOfAnyTerm(from, member, signal, announcement)) {
+    if (announcement != null) {
+      raft.generations().merge(member, header.currTerm(), announcement);
+    }
+    if (header instanceof RaftSignal signal && signal.kind == RaftSignal.Kind.PING) {
+      raft.contacts().pinged(member, signal.flag, announcement);
+      raft.recovery()
+          .heardTerm(member, signal, Objects.requireNonNullElse(announcement, Announcement.NONE));
+      return;
+    }
+    long generation =
+        announcement == null
+            ? raft.contacts().generationOf(member)
+            : announcement.generationOf(member);
+    if (generation < raft.generations().of(member)
+        || (header instanceof RaftSignal signal && handleOfAnyTerm(from, signal))) {
       return;
     }
     if (header.currTerm() < raft.currentTerm()) {
@@ -61,6 +75,12 @@ final class Dispatcher {
       Address from, String member, RaftHeader header, @Nullable Announcement announcement) {
     Configurations configurations = raft.configurations();
     Configuration theirs = announcement == null ? Configuration.NONE : announcement.committed();
+    if (theirs.contains(raft.raftId())
+        && theirs.members().size() > 1
+        && raft.configurations().isSoleFounder()
+        && !lineage.isOlder(header)) {
+      yieldTo(member, theirs);
+    }
     long ahead = theirs.version() - configurations.committed().version();
     if (!configurations.isMember(member) && !(ahead > 0 && theirs.contains(raft.raftId()))) {
       if (announcement != null && ahead < 0 && configurations.committed().excludes(member)) {
@@ -77,6 +97,16 @@ final class Dispatcher {
     return configurations.isMember(member)
         && (announcement != null || isCompatible(from, member, header))
         && raft.contacts().heard(from, member);
+  }
+
+  /** Gives up a cluster of this node alone, because its name belongs to a larger one. */
+  private void yieldTo(String member, Configuration theirs) {
+    if (raft.lastAppended() > 0) {
+      throw new Diverged(
+          "This node leads a cluster of its own, but %s reports that it belongs to the cluster of %s"
+              .formatted(member, String.join(", ", theirs.members().keySet())));
+    }
+    raft.configurations().reset();
   }
 
   /** A version without membership changes would count its quorum among the founding members. */
@@ -97,18 +127,8 @@ final class Dispatcher {
     return false;
   }
 
-  private boolean handleOfAnyTerm(
-      Address from, String member, RaftSignal signal, @Nullable Announcement announcement) {
+  private boolean handleOfAnyTerm(Address from, RaftSignal signal) {
     switch (signal.kind) {
-      case PING -> {
-        raft.contacts().pinged(member, signal.flag, announcement != null);
-        raft.recovery()
-            .heardTerm(
-                member,
-                signal.currTerm(),
-                signal.flag,
-                announcement == null ? Configuration.NONE : announcement.latest());
-      }
       case LEAVING -> raft.contacts().left(from);
       case PRE_VOTE_REQUEST -> raft.election().soundedOut(from);
       case PRE_VOTE -> raft.election().supported(from, signal);

@@ -56,6 +56,9 @@ final class Election {
    */
   static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
+  /** Two rounds of discovery (MERGE3 in tcp.xml), in which running members find a new process. */
+  private static final long DISCOVERY_NANOS = TimeUnit.SECONDS.toNanos(15);
+
   /** A leader that is silent for so long is replaced. */
   static final long SILENCE_NANOS = Contacts.SILENCE_NANOS;
 
@@ -129,11 +132,15 @@ final class Election {
   /** What an election lacks; null when it lacks nothing that this member knows of. */
   @Nullable String waitsFor() {
     if (raft.members().isEmpty()) {
-      return "waiting to be added to a cluster";
+      return "waiting to be added to a cluster with 'muster cluster add'. A restored cluster has"
+          + " only the members in the restored node's muster.cluster.members";
+    }
+    if (mayBelongToACluster()) {
+      return "first start: listening for members of an existing cluster before founding a new one";
     }
     if (staysOut()) {
       return "waiting for a leader to send the log. If a majority of disks is lost, restart with"
-          + " muster.cluster.join=false";
+          + " muster.cluster.join=false and all voters in muster.cluster.members";
     }
     Set<String> missing = new TreeSet<>(raft.members());
     missing.removeAll(raft.contacts().inTouch().keySet());
@@ -207,8 +214,17 @@ final class Election {
 
   /** Somebody may lead whom we do not know yet. */
   void bePatient(long now) {
-    notBeforeNanos = raft.members().size() > 1 ? now + PATIENCE_NANOS : now;
+    long alone = mayBelongToACluster() ? DISCOVERY_NANOS : 0;
+    notBeforeNanos = now + (raft.members().size() > 1 ? PATIENCE_NANOS : alone);
     saidNanos = now;
+  }
+
+  /** An empty single node with a cluster port may be the first node of a cluster that has grown. */
+  private boolean mayBelongToACluster() {
+    return raft.last_appended == 0
+        && raft.configurations().isSoleFounder()
+        && raft.configurations().latest().members().values().stream()
+            .noneMatch(member -> member.address().isEmpty());
   }
 
   void backOff(long now, long millis) {
@@ -304,7 +320,7 @@ final class Election {
     if (voted == null) {
       raft.votedFor(from);
     }
-    raft.send(from, null, ownVote(RaftSignal.Kind.VOTE));
+    raft.announce(from, ownVote(RaftSignal.Kind.VOTE));
     backOff(raft.nanoTime(), TimeUnit.NANOSECONDS.toMillis(ROUND_NANOS)); // let it come to an end
   }
 
@@ -326,7 +342,7 @@ final class Election {
     if (!votes.keySet().containsAll(awaited) && !timeUp) {
       return;
     }
-    // Votes that are older may be from former lives of members that have forgotten them.
+    // Among versions without generations, only its age rules out a vote from a lost disk.
     boolean tooLate = now - roundUntilNanos >= ROUND_NANOS;
     Address elected = tooLate ? null : winner(votes, live);
     long term = roundTerm;
@@ -340,8 +356,7 @@ final class Election {
     end();
     for (Address member : live) {
       if (!member.equals(raft.getAddress())) {
-        raft.send(
-            member, null, new RaftSignal(RaftSignal.Kind.LEADER_ELECTED, term).leader(elected));
+        raft.announce(member, new RaftSignal(RaftSignal.Kind.LEADER_ELECTED, term).leader(elected));
       }
     }
     raft.setLeader(elected);
@@ -389,7 +404,8 @@ final class Election {
     return new Random(Objects.hash(raft.raftId(), raft.currentTerm())).nextInt(BACKOFF_MILLIS_MAX);
   }
 
-  private void end() {
+  /** Abandons the pre-vote or round in progress, if any. */
+  void end() {
     preferred = null;
     sounding = false;
     supporters.clear();

@@ -10,6 +10,7 @@ import dev.muster.raft.log.NoSpaceException;
 import dev.muster.raft.membership.Configuration;
 import dev.muster.raft.membership.MembershipChange;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -38,7 +39,8 @@ import org.jspecify.annotations.Nullable;
  *       in, in which order it is done, and by whom;
  *   <li>{@link LogAndMachine}: entries are written, then applied;
  *   <li>{@link GuardedLeader} with a {@link Peer} for each follower, and {@link GuardedFollower};
- *   <li>{@link Contacts}, {@link Election}, {@link Abstention}: who is there, leads and votes;
+ *   <li>{@link Contacts}, {@link Election}, {@link Abstention}, {@link Generations}: who is there,
+ *       leads and votes;
  *   <li>{@link Configurations}, {@link Reconfiguration}: the member list and its changes;
  *   <li>{@link Recovery}, {@link Snapshots}, {@link SnapshotSender}, {@link SnapshotReceiver};
  *   <li>{@link Reporter}: status and listener; {@link Background}: the threads beside Raft's.
@@ -61,6 +63,7 @@ public class GuardedRaft extends SingleThreadedRaft {
 
   private final Contacts contacts = new Contacts(this);
   private final Configurations configurations = new Configurations(this);
+  private final Generations generations = new Generations(this);
   private final Reconfiguration reconfiguration = new Reconfiguration(this);
   private final Election election = new Election(this);
   private final LogAndMachine entries = new LogAndMachine(this, progress);
@@ -106,8 +109,12 @@ public class GuardedRaft extends SingleThreadedRaft {
   }
 
   /** Whether this member votes. Before the start. */
-  public GuardedRaft abstention(Abstention abstention) {
+  public GuardedRaft abstention(Abstention abstention) throws IOException {
     recovery.abstention(abstention);
+    Path directory = abstention.directory();
+    if (directory != null) {
+      generations.load(directory);
+    }
     return this;
   }
 
@@ -426,6 +433,10 @@ public class GuardedRaft extends SingleThreadedRaft {
     return configurations;
   }
 
+  Generations generations() {
+    return generations;
+  }
+
   Reconfiguration reconfiguration() {
     return reconfiguration;
   }
@@ -461,15 +472,25 @@ public class GuardedRaft extends SingleThreadedRaft {
   void ping(Address to) {
     RaftSignal ping =
         new RaftSignal(RaftSignal.Kind.PING, currentTerm()).flag(recovery.isAbstaining());
+    down_prot.down(
+        announcing(to, ping)
+            .setFlag(Message.Flag.OOB, Message.Flag.NO_RELIABILITY, Message.Flag.NO_FC));
+  }
+
+  /** Sends a vote or an election result, with this member's {@link Announcement}. */
+  void announce(Address to, RaftSignal signal) {
+    down_prot.down(announcing(to, signal));
+  }
+
+  private Message announcing(Address to, RaftSignal signal) {
     // An empty founder announces no members, so that joining nodes never help to found a cluster.
     boolean founding = last_appended == 0 && configurations.latest().version() == 0;
     Announcement announcement =
         new Announcement(
-            founding ? Configuration.NONE : configurations.committed(), configurations.latest());
-    down_prot.down(
-        new BytesMessage(to, announcement.encode())
-            .putHeader(id, ping)
-            .setFlag(Message.Flag.OOB, Message.Flag.NO_RELIABILITY, Message.Flag.NO_FC));
+            founding ? Configuration.NONE : configurations.committed(),
+            configurations.latest(),
+            generations.all());
+    return new BytesMessage(to, announcement.encode()).putHeader(id, signal);
   }
 
   void answer(Address to, AppendResult result) {

@@ -43,7 +43,8 @@ public final class Lineage {
     }
     if (ahead > 0 && hasNoEntries()) {
       raft.adoptTerm(header.currTerm());
-      raft.recovery().forgetTerms();
+      raft.recovery().startOver();
+      raft.generations().reset();
       if (raft.configurations().latest().version() > 0) {
         raft.configurations().reset();
       }
@@ -62,6 +63,11 @@ public final class Lineage {
               raft.raftId(), member, ahead > 0 ? raft.raftId() : member);
     }
     return false;
+  }
+
+  /** Returns whether a message is from a cluster that this member's lineage replaced. */
+  boolean isOlder(RaftHeader header) {
+    return raft.currentTerm() - header.currTerm() >= TERMS_PER_SECOND / 2;
   }
 
   private boolean hasNoEntries() {

@@ -32,10 +32,11 @@ public final class RaftSignal extends RaftHeader {
     /**
      * A vote for the asker. {@code index}, {@code logTerm}: the voter's last entry. {@code flag}:
      * abstains unless all voted. {@code size}: 0 if its disk is too full to lead, else 1. {@code
-     * offset}: a hash of its voter list, or 0 from a version without membership changes.
+     * offset}: a hash of its voter list, or 0 from a version without membership changes. The
+     * payload is an {@link Announcement}.
      */
     VOTE(2),
-    /** The election's outcome: {@code leader}. */
+    /** The election's outcome: {@code leader}. The payload is an {@link Announcement}. */
     LEADER_ELECTED(3),
     /**
      * A part of a snapshot at {@code offset} of {@code size} bytes; {@code index}, {@code logTerm}:

@@ -103,26 +103,41 @@ final class Recovery {
     return Objects.requireNonNull(abstention).abstaining();
   }
 
-  /** Discards the terms heard so far, which came from another {@link Lineage}. */
-  void forgetTerms() {
+  /** Abstains from the beginning, in a new {@link Lineage} or with a new generation. */
+  void startOver() {
+    if (!isAbstaining()) {
+      raft.getLog()
+          .warn(
+              "%s: another process has used this member name with other data. This member does not"
+                  + " vote until it has caught up. If the other process still runs, stop one of them"
+                  + " and restart the other.",
+              raft.raftId());
+      try {
+        Objects.requireNonNull(abstention).resume();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    raft.setLeader(null);
+    caughtUpTerm = 0;
     told.clear();
     toldAbstaining.clear();
     oriented = false;
   }
 
   /** A member says in which term it is. What it says is younger than this member's former lives. */
-  void heardTerm(String member, long term, boolean abstains, Configuration theirs) {
-    if (oriented || !isAbstaining()) {
+  void heardTerm(String member, RaftSignal ping, Announcement theirs) {
+    if (oriented || !isAbstaining() || !raft.generations().isConfirmedBy(member, theirs)) {
       return;
     }
-    told.put(member, theirs);
-    if (abstains) {
+    told.put(member, theirs.latest());
+    if (ping.flag) {
       toldAbstaining.add(member);
     } else {
       toldAbstaining.remove(member);
     }
-    if (term > raft.currentTerm()) {
-      raft.adoptTerm(term);
+    if (ping.currTerm() > raft.currentTerm()) {
+      raft.adoptTerm(ping.currTerm());
     }
     Configuration committed = raft.configurations().committed();
     oriented =

@@ -54,6 +54,11 @@ final class Lab extends Protocol implements AutoCloseable {
     return ExtendedUUID.randomUUID(member).put(RAFT.raft_id_key, Util.stringToBytes(member));
   }
 
+  /** Returns a reproducible address for the member's process with this number. */
+  static Address address(String member, long process) {
+    return new ExtendedUUID(1, process).put(RAFT.raft_id_key, Util.stringToBytes(member));
+  }
+
   /** The stock class. Its log is in memory, and may hold entries already. */
   static Lab stock(Address address, String id, List<String> members, LogEntry... entries)
       throws Exception {

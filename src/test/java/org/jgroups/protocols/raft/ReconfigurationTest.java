@@ -305,7 +305,7 @@ class ReconfigurationTest {
   private void ping(Address from, Configuration committed, Configuration latest) {
     receive(
         from,
-        new BytesMessage(null, new Announcement(committed, latest).encode()),
+        new BytesMessage(null, new Announcement(committed, latest, null).encode()),
         new RaftSignal(RaftSignal.Kind.PING, 0));
   }
 

@@ -74,7 +74,7 @@ final class Simulation implements AutoCloseable {
     Path home = directory.resolve(ids.get(i));
     Abstention abstention = Abstention.in(home, home.resolve("log"));
     DurableLog log = Lab.log(home.resolve("log"));
-    Address address = Lab.address(ids.get(i));
+    Address address = Lab.address(ids.get(i), viewId);
     String id = ids.get(i);
     // Disks are replaced with the founding settings, but removed nodes come back as joining ones.
     boolean founds =
@@ -259,7 +259,7 @@ final class Simulation implements AutoCloseable {
 
   /** A cluster begins with everybody there: see {@link Abstention}. */
   void bootstrap() {
-    for (int i = 0; i < 2_000 && !everybodyApplied("first"); i++) {
+    for (int i = 0; i < 5_000 && !everybodyApplied("first"); i++) {
       propose("first");
       deliver();
     }
