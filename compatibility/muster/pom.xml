@@ -47,6 +47,7 @@
           <includes>
             <include>dev/muster/cluster/Ensemble.java</include>
             <include>dev/muster/cluster/JavaProgram.java</include>
+            <include>dev/muster/cluster/CompareCommand.java</include>
             <include>dev/muster/cluster/MusterCluster.java</include>
             <include>dev/muster/cluster/MusterProcess.java</include>
             <include>dev/muster/cluster/MusterClient.java</include>

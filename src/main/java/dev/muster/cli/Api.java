@@ -40,11 +40,15 @@ final class Api {
     }
     this.servers = servers;
     this.token = token;
+    this.http = client(caFile);
+  }
+
+  static HttpClient client(@Nullable Path caFile) {
     HttpClient.Builder builder =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(Duration.ofSeconds(3));
-    this.http = (caFile == null ? builder : builder.sslContext(trusting(caFile))).build();
+    return (caFile == null ? builder : builder.sslContext(trusting(caFile))).build();
   }
 
   JsonNode json(Request request) {

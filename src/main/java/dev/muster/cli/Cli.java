@@ -63,6 +63,7 @@ public final class Cli {
             .addSubcommand(new ClusterCommand(connection, terminal))
             .addSubcommand(new BackupCommands(connection, terminal))
             .addSubcommand(new RestoreCommands(connection, terminal))
+            .addSubcommand(new CompareCommands(connection, terminal))
             .addSubcommand(new ZooKeeperCommands(terminal))
             .addSubcommand(new DoctorCommand(connection, terminal))
             .setExpandAtFiles(false)
@@ -128,7 +129,7 @@ public final class Cli {
     terminal.content(AutoComplete.bash("muster", commands).getBytes(StandardCharsets.UTF_8));
   }
 
-  private static CliException describe(Throwable failure) {
+  static CliException describe(Throwable failure) {
     if (failure instanceof CliException known) {
       return known;
     }

@@ -49,26 +49,35 @@ final class Connection {
   }
 
   Api open() throws IOException {
-    List<URI> servers =
-        Stream.of(setting(urls, "MUSTER_URL").orElse("http://127.0.0.1:8080").split(",", -1))
-            .map(Connection::server)
-            .toList();
-    return new Api(
-        servers,
-        setting(tokenFile == null ? null : Files.readString(tokenFile), "MUSTER_TOKEN")
-            .map(String::strip)
-            .orElse(null),
-        setting(caFile, "MUSTER_CA_FILE").map(Path::of).orElse(null));
+    return new Api(servers(), token().orElse(null), caFile());
+  }
+
+  List<URI> servers() {
+    return Stream.of(setting(urls, "MUSTER_URL").orElse("http://127.0.0.1:8080").split(",", -1))
+        .map(Connection::server)
+        .toList();
+  }
+
+  Optional<String> token() throws IOException {
+    return setting(tokenFile == null ? null : Files.readString(tokenFile), "MUSTER_TOKEN")
+        .map(String::strip);
+  }
+
+  @Nullable Path caFile() {
+    return setting(caFile, "MUSTER_CA_FILE").map(Path::of).orElse(null);
+  }
+
+  String namespace() {
+    return setting(namespace, "MUSTER_NAMESPACE").orElse("default");
   }
 
   /** Starts a request for something in the selected namespace. */
   Request request(String method, String... segments) {
-    return new Request(
-            method, "namespaces", setting(namespace, "MUSTER_NAMESPACE").orElse("default"))
-        .below(segments);
+    return new Request(method, "namespaces", namespace()).below(segments);
   }
 
-  private Optional<String> setting(@Nullable String option, String variable) {
+  /** Returns the option's value, or else that of the environment variable. */
+  Optional<String> setting(@Nullable String option, String variable) {
     return option != null
         ? Optional.of(option)
         : Optional.ofNullable(environment.get(variable)).filter(value -> !value.isEmpty());

@@ -106,6 +106,15 @@ final class Terminal {
     return interactive && !json ? new ProgressStream(stream, label, totalBytes, err) : stream;
   }
 
+  /** Reports finished steps: in place on a terminal, and otherwise as a line for each tenth. */
+  void progress(String label, int done, int total) {
+    boolean isTenth = done * 10L / total > (done - 1) * 10L / total;
+    if (!json && (interactive || isTenth)) {
+      err.print(label + " " + done + "/" + total + (interactive && done < total ? "\r" : "\n"));
+      err.flush();
+    }
+  }
+
   /** Formats the given fields of each row as aligned columns. */
   static String table(JsonNode rows, String... fields) {
     List<List<String>> lines = new ArrayList<>();

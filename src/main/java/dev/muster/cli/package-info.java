@@ -1,4 +1,4 @@
-/** The {@code muster} command. Apart from offline commands, it uses only the REST API. */
+/** The {@code muster} command. Apart from offline commands, it uses only public APIs. */
 @NullMarked
 package dev.muster.cli;
 

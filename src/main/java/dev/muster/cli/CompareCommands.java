@@ -1,0 +1,123 @@
+package dev.muster.cli;
+
+import dev.muster.migration.compare.ApolloReader;
+import dev.muster.migration.compare.Comparison;
+import dev.muster.migration.compare.ConsulReader;
+import dev.muster.migration.compare.EurekaReader;
+import dev.muster.migration.compare.Muster;
+import dev.muster.migration.compare.NacosReader;
+import dev.muster.migration.compare.Plan;
+import dev.muster.migration.compare.Report;
+import dev.muster.migration.compare.Server;
+import dev.muster.migration.compare.SpringReader;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "compare",
+    synopsisSubcommandLabel = "PROTOCOL",
+    description = {
+      "Compare what clients get from an old server and from Muster.",
+      "Exits with 1 if they differ, and with 2 if something could not be read."
+    })
+record CompareCommands(Connection connection, Terminal terminal) {
+  private static final int DIFFERENT = 1;
+  private static final int INCOMPLETE = 2;
+
+  private interface Planner {
+    Plan plan(Server old, String credentials, Muster muster);
+  }
+
+  @Command(description = "Compare applications with a Spring Cloud Config Server.")
+  int spring(
+      @Mixin CompareOptions options,
+      @Option(
+              names = "--label",
+              paramLabel = "LABEL",
+              description = "The old server's branch that the namespace holds.")
+          @Nullable String label,
+      @Option(names = "--app", paramLabel = "NAME", description = "Also compare this application.")
+          @Nullable List<String> apps,
+      @Option(
+              names = "--profile",
+              paramLabel = "NAMES",
+              description = "Also compare this profile, or a combination such as prod,eu.")
+          @Nullable List<String> profiles) {
+    return compare(
+        options,
+        (old, credentials, muster) ->
+            SpringReader.plan(old, credentials, muster, label, all(apps), all(profiles)));
+  }
+
+  @Command(description = "Compare instances with a Eureka server, such as http://host:8761/eureka.")
+  int eureka(@Mixin CompareOptions options) {
+    return compare(options, EurekaReader::plan);
+  }
+
+  @Command(description = "Compare keys and instances with Consul.")
+  int consul(@Mixin CompareOptions options) {
+    return compare(options, ConsulReader::plan);
+  }
+
+  @Command(description = "Compare configurations and instances with Nacos.")
+  int nacos(
+      @Mixin CompareOptions options,
+      @Option(
+              names = "--nacos-namespace",
+              paramLabel = "ID",
+              description = "Default: Muster's namespace, or 'public' for 'default'.")
+          @Nullable String tenant) {
+    String sameName = connection.namespace().equals("default") ? "public" : connection.namespace();
+    return compare(
+        options,
+        (old, credentials, muster) ->
+            NacosReader.plan(old, credentials, muster, tenant == null ? sameName : tenant));
+  }
+
+  @Command(description = "Compare namespaces with an Apollo config service.")
+  int apollo(
+      @Mixin CompareOptions options,
+      @Option(names = "--app", paramLabel = "ID", description = "Also compare this application.")
+          @Nullable List<String> apps,
+      @Option(names = "--cluster", paramLabel = "NAME", description = "Also compare this cluster.")
+          @Nullable List<String> clusters,
+      @Option(
+              names = "--apollo-namespace",
+              paramLabel = "NAME",
+              description = "Also compare this namespace.")
+          @Nullable List<String> namespaces) {
+    return compare(
+        options,
+        (old, credentials, muster) ->
+            ApolloReader.plan(old, credentials, muster, all(apps), all(clusters), all(namespaces)));
+  }
+
+  private int compare(CompareOptions options, Planner planner) {
+    Report report;
+    try {
+      Plan plan =
+          planner.plan(options.old(), options.credentials(connection), options.muster(connection));
+      report =
+          Comparison.run(
+              plan,
+              options.exclusions(),
+              options.showSecrets,
+              (done, total) -> terminal.progress("Comparing", done, total));
+    } catch (IOException | RuntimeException failure) {
+      // The usual exit code of a failure means a difference here.
+      terminal.error(Cli.describe(failure));
+      return INCOMPLETE;
+    }
+    terminal.result(CompareOutput.json(report), CompareOutput.text(report));
+    return !report.isComplete() ? INCOMPLETE : report.differences().isEmpty() ? 0 : DIFFERENT;
+  }
+
+  private static List<String> all(@Nullable List<String> values) {
+    return Objects.requireNonNullElse(values, List.of());
+  }
+}

@@ -1,0 +1,135 @@
+package dev.muster.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.muster.migration.compare.Muster;
+import dev.muster.migration.compare.Server;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URLDecoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that {@code compare} has for every protocol. */
+final class CompareOptions {
+  @Option(
+      names = "--with",
+      required = true,
+      paramLabel = "URL",
+      description = "The old server, as its clients address it.")
+  String url = "";
+
+  @Option(
+      names = "--with-credentials-file",
+      paramLabel = "FILE",
+      description =
+          "File with the old server's USER:PASSWORD, token or Apollo APP:SECRET lines."
+              + " Default: the text in MUSTER_WITH_CREDENTIALS.")
+  @Nullable Path credentialsFile;
+
+  @Option(
+      names = "--with-ca-file",
+      paramLabel = "FILE",
+      description = "PEM certificates to trust for the old server.")
+  @Nullable Path caFile;
+
+  @Option(
+      names = "--only",
+      paramLabel = "PATTERN",
+      description = "Compare only this application, key or service. * matches any text.")
+  List<String> only = new ArrayList<>();
+
+  @Option(names = "--exclude", paramLabel = "PATTERN", description = "Skip what matches.")
+  List<String> excluded = new ArrayList<>();
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      description = "The time limit of each request. Default: 30.")
+  int timeoutSeconds = 30;
+
+  @Option(names = "--show-secrets", description = "Do not mask values.")
+  boolean showSecrets;
+
+  Server old() {
+    URI given = parseUrl();
+    URI base =
+        URI.create(
+            given.getScheme()
+                + "://"
+                + given.getRawAuthority().replaceFirst(".*@", "")
+                + given.getRawPath());
+    return new Server(
+        "The old server", List.of(base), Api.client(caFile), timeout(), unused -> Map.of());
+  }
+
+  /** Returns the old server's credentials from the file, the URL or the environment. */
+  String credentials(Connection connection) throws IOException {
+    String inUrl = parseUrl().getRawUserInfo();
+    String given =
+        credentialsFile != null
+            ? Files.readString(credentialsFile)
+            : inUrl == null ? null : URLDecoder.decode(inUrl.replace("+", "%2B"), UTF_8);
+    return connection.setting(given, "MUSTER_WITH_CREDENTIALS").orElse("").strip();
+  }
+
+  Muster muster(Connection connection) throws IOException {
+    Map<String, String> headers = new HashMap<>(Map.of("Muster-Client", "muster-compare"));
+    connection.token().ifPresent(token -> headers.put("Authorization", "Bearer " + token));
+    return new Muster(
+        new Server(
+            "Muster",
+            connection.servers(),
+            Api.client(connection.caFile()),
+            timeout(),
+            unused -> headers),
+        connection.namespace());
+  }
+
+  Predicate<String> exclusions() {
+    return only.isEmpty() ? anyOf(excluded) : anyOf(excluded).or(anyOf(only).negate());
+  }
+
+  private static Predicate<String> anyOf(List<String> patterns) {
+    return patterns.stream()
+        .map(glob -> Pattern.quote(glob).replace("*", "\\E.*\\Q"))
+        .map(regex -> Pattern.compile(regex, Pattern.DOTALL).asMatchPredicate())
+        .reduce(name -> false, Predicate::or);
+  }
+
+  private Duration timeout() {
+    if (timeoutSeconds < 1) {
+      throw new CliException("--timeout must be at least 1.");
+    }
+    return Duration.ofSeconds(timeoutSeconds);
+  }
+
+  /** Parses the URL. An error does not quote it, because it may have a password. */
+  private URI parseUrl() {
+    var invalid =
+        new CliException(
+            "--with must be one URL such as http://127.0.0.1:8888, without a query."
+                + " Percent-encode any credentials in it.");
+    try {
+      URI parsed = new URI(url);
+      if (!url.matches("https?://[^?#]+")
+          || parsed.getHost() == null
+          || parsed.getRawPath().matches(".*[@,].*")) {
+        throw invalid;
+      }
+      return parsed;
+    } catch (URISyntaxException e) {
+      throw invalid;
+    }
+  }
+}

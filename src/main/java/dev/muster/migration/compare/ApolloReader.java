@@ -1,0 +1,116 @@
+package dev.muster.migration.compare;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.muster.migration.compare.Muster.Item;
+import dev.muster.migration.compare.Plan.Query;
+import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/** Reads Apollo namespaces as each application and cluster gets them. */
+public final class ApolloReader {
+  private static final String PUBLIC_FOLDER = "apollo-public";
+
+  private ApolloReader() {}
+
+  /** Plans the comparison. The access keys are words of the form {@code APP:SECRET}. */
+  public static Plan plan(
+      Server old,
+      String accessKeys,
+      Muster muster,
+      List<String> moreApps,
+      List<String> moreClusters,
+      List<String> moreNamespaces) {
+    Set<String> apps = new TreeSet<>(moreApps);
+    Set<String> clusters = new TreeSet<>(moreClusters);
+    clusters.add("default");
+    Set<String> shared = new TreeSet<>(moreNamespaces);
+    shared.add("application");
+    Map<String, Set<String>> own = new TreeMap<>();
+    Set<String> secrets = new TreeSet<>();
+    for (Item item : muster.items(false)) {
+      List<String> path = item.segments();
+      String namespace = item.file().replaceFirst("(\\.properties)?(\\.owner)?$", "");
+      if (path.get(0).equals(PUBLIC_FOLDER)) {
+        shared.add(namespace);
+      } else if ((path.size() == 2 || path.size() == 3) && item.file().contains(".")) {
+        apps.add(path.get(0));
+        // A cluster of one application also selects the public namespaces of the others.
+        clusters.addAll(path.subList(1, path.size() - 1));
+        own.computeIfAbsent(path.get(0), app -> new TreeSet<>()).add(namespace);
+        if (item.secret()) {
+          secrets.add(namespace);
+        }
+      }
+    }
+    List<Query> queries = new ArrayList<>();
+    Set<String> allNamespaces = new TreeSet<>();
+    for (String app : apps) {
+      Set<String> namespaces = new TreeSet<>(shared);
+      namespaces.addAll(own.getOrDefault(app, Set.of()));
+      allNamespaces.addAll(namespaces);
+      for (String cluster : clusters) {
+        for (String namespace : namespaces) {
+          boolean secret = secrets.contains(namespace) || Secrets.isSensitiveName(namespace);
+          queries.add(
+              Query.of(
+                  app + "/" + cluster + "/" + namespace,
+                  server -> {
+                    var response = server.get("/configs/%s/%s/%s", app, cluster, namespace);
+                    return response.isMissing()
+                        ? Optional.empty()
+                        : Optional.of(Value.fields(response.json("/configurations"), secret));
+                  }));
+        }
+      }
+    }
+    return new Plan(
+        old.with(url -> signature(url, accessKeys)),
+        muster.adapter("/apollo"),
+        queries,
+        List.of(
+            "Applications: " + String.join(" ", apps),
+            "Clusters: " + String.join(" ", clusters),
+            "Namespaces: " + String.join(" ", allNamespaces),
+            "Apollo's client API cannot list them, so these come from Muster's items. Add others"
+                + " with --app, --cluster and --apollo-namespace. Gray releases are not compared."));
+  }
+
+  /** Signs a request for {@code .../APP/CLUSTER/NAMESPACE} if the application has a key. */
+  private static Map<String, String> signature(URI url, String accessKeys) {
+    String[] path = url.getPath().split("/", -1);
+    String prefix = path[path.length - 3] + ":";
+    return Stream.of(accessKeys.split("\\s+", -1))
+        .filter(key -> key.startsWith(prefix) && !key.equals(prefix))
+        .findFirst()
+        .map(
+            key -> {
+              String now = Long.toString(System.currentTimeMillis());
+              String signature =
+                  hmac(key.substring(prefix.length()), now + "\n" + url.getRawPath());
+              return Map.of("Timestamp", now, "Authorization", "Apollo " + prefix + signature);
+            })
+        .orElse(Map.of());
+  }
+
+  private static String hmac(String key, String text) {
+    try {
+      Mac mac = Mac.getInstance("HmacSHA1");
+      mac.init(new SecretKeySpec(key.getBytes(UTF_8), mac.getAlgorithm()));
+      return Base64.getEncoder().encodeToString(mac.doFinal(text.getBytes(UTF_8)));
+    } catch (GeneralSecurityException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+}

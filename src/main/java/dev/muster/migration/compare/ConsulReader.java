@@ -1,0 +1,127 @@
+package dev.muster.migration.compare;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.migration.compare.Muster.Item;
+import dev.muster.migration.compare.Plan.Query;
+import dev.muster.migration.compare.Server.Response;
+import java.net.URLDecoder;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads Consul's keys and service instances. */
+public final class ConsulReader {
+  private ConsulReader() {}
+
+  public static Plan plan(Server consul, String token, Muster muster) {
+    Server old = (token.isEmpty() ? consul : consul.with("X-Consul-Token", token)).below("/v1");
+    Server adapter = muster.adapter("/v1");
+    Set<String> services = new TreeSet<>();
+    Set<String> keys = new TreeSet<>();
+    for (Server server : List.of(old, adapter)) {
+      Response list = get(server, "/kv/?keys");
+      if (!list.isMissing()) {
+        list.json("").forEach(key -> keys.add(key.asText()));
+      }
+      get(server, "/catalog/services").json("").fieldNames().forEachRemaining(services::add);
+    }
+    services.remove("consul");
+    Set<String> secrets =
+        muster.items(false).stream()
+            .filter(Item::secret)
+            .flatMap(item -> Stream.of(item.name(), key(item)))
+            .collect(Collectors.toSet());
+    List<Query> queries = new ArrayList<>();
+    for (String key : keys) {
+      boolean secret = secrets.contains(key) || Secrets.isSensitiveName(key);
+      queries.add(Query.of("key " + key, server -> entry(server, key, secret)));
+    }
+    services.forEach(
+        name -> queries.add(new Query("service " + name, server -> instances(server, name))));
+    return new Plan(
+        old,
+        adapter,
+        queries,
+        List.of(
+            "Every key and service instance that the tokens may read, except the service 'consul'.",
+            "Nodes, individual checks and sessions are not compared."));
+  }
+
+  private static Optional<Map<String, Value>> entry(Server server, String key, boolean secret) {
+    String[] segments = key.split("/", -1);
+    Response response = get(server, "/kv" + "/%s".repeat(segments.length), (Object[]) segments);
+    if (response.isMissing()) {
+      return Optional.empty();
+    }
+    JsonNode entry = response.json("/0");
+    return Optional.of(
+        Map.of(
+            "Value",
+            Value.of(Base64.getDecoder().decode(entry.path("Value").asText("")), secret),
+            "Flags",
+            Value.of(entry.path("Flags").asText(), false),
+            "Locked",
+            Value.of(String.valueOf(!entry.path("Session").asText("").isEmpty()), false)));
+  }
+
+  private static Map<String, Map<String, Value>> instances(Server server, String name) {
+    Map<String, Map<String, Value>> instances = new TreeMap<>();
+    for (JsonNode entry : get(server, "/health/service/%s", name).json("")) {
+      JsonNode service = entry.path("Service");
+      Map<String, Value> fields = Value.fields(service, false);
+      // Newer versions add fields, which have their zero value unless the feature is in use.
+      fields
+          .entrySet()
+          .removeIf(
+              field ->
+                  !field.getKey().startsWith("Meta.") && field.getValue().text().matches("|false"));
+      fields.keySet().removeAll(Set.of("CreateIndex", "ModifyIndex", "Address"));
+      // Consul derives these two from Address and Port.
+      fields.keySet().removeIf(key -> key.matches("TaggedAddresses\\.[lw]an_ipv[46]\\..*"));
+      List<String> statuses = entry.path("Checks").findValuesAsText("Status");
+      String health =
+          Stream.of("critical", "warning").filter(statuses::contains).findFirst().orElse("passing");
+      fields.put("Health", Value.of(health, false));
+      // An ID is unique only on its node, and Muster names nodes differently.
+      String address = service.path("Address").asText("");
+      String subject =
+          "service %s instance %s at %s"
+              .formatted(
+                  name,
+                  service.path("ID").asText(),
+                  address.isEmpty() ? entry.at("/Node/Address").asText() : address);
+      while (instances.putIfAbsent(subject, fields) != null) {
+        subject += " again";
+      }
+    }
+    return instances;
+  }
+
+  private static Response get(Server server, String path, Object... arguments) {
+    Response response = server.get(path, arguments);
+    if (response.header("X-Consul-Results-Filtered-By-ACLs").equals("true")) {
+      throw response.failure("only the part that the token may read");
+    }
+    return response;
+  }
+
+  /** Reverses the escaping of segments that an item's name cannot have. */
+  private static String key(Item item) {
+    return item.segments().stream()
+        .map(
+            segment ->
+                segment.matches("~([^%]|%\\p{XDigit}{2})*+")
+                    ? URLDecoder.decode(segment.substring(1), UTF_8)
+                    : segment)
+        .collect(Collectors.joining("/"));
+  }
+}

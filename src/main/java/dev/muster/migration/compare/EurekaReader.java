@@ -1,0 +1,69 @@
+package dev.muster.migration.compare;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.migration.compare.Plan.Query;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Reads a Eureka registry. */
+public final class EurekaReader {
+  /** Clocks and replication state, and the Java class that an empty map is serialized with. */
+  private static final Set<String> IGNORED =
+      Set.of(
+          "lastUpdatedTimestamp",
+          "lastDirtyTimestamp",
+          "leaseInfo.registrationTimestamp",
+          "leaseInfo.lastRenewalTimestamp",
+          "leaseInfo.evictionTimestamp",
+          "leaseInfo.serviceUpTimestamp",
+          "actionType",
+          "isCoordinatingDiscoveryServer",
+          "metadata.@class");
+
+  private EurekaReader() {}
+
+  public static Plan plan(Server eureka, String credentials, Muster muster) {
+    Server old = eureka.authenticated(credentials);
+    Server adapter = muster.adapter("/eureka");
+    var registries = Map.of(old, instances(old), adapter, instances(adapter));
+    return new Plan(
+        old,
+        adapter,
+        registries.values().stream()
+            .flatMap(registry -> registry.keySet().stream())
+            .distinct()
+            .sorted()
+            .map(
+                name ->
+                    Query.of(
+                        name,
+                        server ->
+                            Optional.ofNullable(registries.get(server)).map(all -> all.get(name))))
+            .toList(),
+        List.of("Every instance of both registries, without timestamps and replication state."));
+  }
+
+  private static Map<String, Map<String, Value>> instances(Server server) {
+    Map<String, Map<String, Value>> instances = new TreeMap<>();
+    for (JsonNode app : list(server.get("/apps/").json("/applications").path("application"))) {
+      for (JsonNode instance : list(app.path("instance"))) {
+        Map<String, Value> fields = Value.fields(instance, false);
+        fields.keySet().removeAll(IGNORED);
+        // Clients before 1.2 have no instance ID.
+        JsonNode awsId = instance.at("/dataCenterInfo/metadata/instance-id");
+        String id =
+            instance.path("instanceId").asText(awsId.asText(instance.path("hostName").asText()));
+        instances.put("instance " + app.path("name").asText() + "/" + id, fields);
+      }
+    }
+    return instances;
+  }
+
+  /** Older servers write a list of one element without brackets. */
+  private static Iterable<JsonNode> list(JsonNode node) {
+    return node.isObject() ? List.of(node) : node;
+  }
+}

@@ -1,0 +1,27 @@
+package dev.muster.migration.compare;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * What to read from both servers.
+ *
+ * @param coverage sentences that tell the user what the queries include and leave out
+ */
+public record Plan(Server old, Server muster, List<Query> queries, List<String> coverage) {
+  /**
+   * A read that works on either server.
+   *
+   * @param read returns the values of each subject that exists: an application, key or instance
+   */
+  record Query(String name, Function<Server, Map<String, Map<String, Value>>> read) {
+    /** Creates a query for one subject, which may be missing. */
+    static Query of(String subject, Function<Server, Optional<Map<String, Value>>> read) {
+      return new Query(
+          subject,
+          server -> read.apply(server).map(values -> Map.of(subject, values)).orElse(Map.of()));
+    }
+  }
+}

@@ -1,0 +1,149 @@
+package dev.muster.migration.compare;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.migration.compare.Muster.Item;
+import dev.muster.migration.compare.Plan.Query;
+import dev.muster.migration.compare.SpringClient.Property;
+import dev.muster.migration.compare.SpringClient.Source;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the properties of Spring applications, and the plain files beside them. */
+public final class SpringReader {
+  private static final String V2 = "application/vnd.spring-cloud.config-server.v2+json";
+  private static final Pattern GROUP = Pattern.compile("spring\\.profiles\\.group\\.([^\\[]+).*");
+  private static final Pattern ENCRYPTED_KEY =
+      Pattern.compile("([\\w-]{1,64})[\"']?[ \\t]*[:=]\\s*[\"']?\\{cipher}");
+
+  private final Server old;
+  private final @Nullable String label;
+  private final List<Item> items;
+  private final Set<String> encryptedKeys;
+
+  private SpringReader(Server old, @Nullable String label, List<Item> items) {
+    this.old = old;
+    this.label = label == null ? null : label.replace("/", "(_)");
+    this.items = items;
+    this.encryptedKeys =
+        items.stream()
+            .filter(item -> item.content().contains("{cipher}"))
+            .flatMap(item -> ENCRYPTED_KEY.matcher(item.content()).results())
+            .map(match -> match.group(1))
+            .collect(Collectors.toSet());
+  }
+
+  /** Plans the comparison. The label is the old server's branch that the namespace holds. */
+  public static Plan plan(
+      Server old,
+      String credentials,
+      Muster muster,
+      @Nullable String label,
+      List<String> moreApps,
+      List<String> moreProfiles) {
+    return new SpringReader(old.authenticated(credentials), label, muster.items(true))
+        .plan(muster.adapter("/spring"), moreApps, moreProfiles);
+  }
+
+  private Plan plan(Server muster, List<String> moreApps, List<String> moreProfiles) {
+    Set<String> shared = new TreeSet<>(moreProfiles);
+    fetch(old, SpringApplications.SHARED, SpringClient.DEFAULT).stream()
+        .flatMap(source -> source.values().keySet().stream())
+        .flatMap(key -> GROUP.matcher(key).results())
+        .forEach(group -> shared.add(group.group(1)));
+    Map<String, Set<String>> apps = SpringApplications.profiles(items, moreApps, shared);
+    List<Query> queries = new ArrayList<>();
+    Set<String> allProfiles = new TreeSet<>();
+    for (String platform : SpringApplications.platforms(items)) {
+      String suffix = platform.equals(SpringClient.NO_PLATFORM) ? "" : " on " + platform;
+      apps.forEach(
+          (app, profiles) -> {
+            allProfiles.addAll(profiles);
+            for (String profile : profiles) {
+              var client = new SpringClient(profile, platform);
+              queries.add(
+                  Query.of(
+                      app + "/" + profile + suffix,
+                      server -> Optional.of(properties(server, app, client))));
+            }
+          });
+    }
+    items.stream()
+        .filter(item -> !SpringApplications.isPropertySource(item))
+        .forEach(
+            item -> queries.add(Query.of("file " + item.name(), server -> file(server, item))));
+    return new Plan(
+        old,
+        muster,
+        queries,
+        List.of(
+            "Applications: " + String.join(" ", apps.keySet()),
+            "Profiles: " + String.join(" ", allProfiles),
+            "Config Server cannot list applications, so these come from Muster's items."
+                + " Add others with --app and --profile."));
+  }
+
+  private List<Source> fetch(Server server, String app, String profiles) {
+    Server v2 = server.with("Accept", V2);
+    var response =
+        label != null && server.equals(old)
+            ? v2.get("/%s/%s/%s", app.replace("/", "(_)"), profiles, label)
+            : v2.get("/%s/%s", app.replace("/", "(_)"), profiles);
+    return response.json("/propertySources").valueStream().map(Source::parse).toList();
+  }
+
+  private Map<String, Value> properties(Server server, String app, SpringClient client) {
+    Map<String, Value> values = new TreeMap<>();
+    client
+        .load(profiles -> fetch(server, app, profiles))
+        .forEach(
+            (key, property) ->
+                values.put(
+                    key,
+                    new Value(
+                        text(property.value()) + (property.shadowed() ? " (overridden)" : ""),
+                        () -> isSecret(key, property))));
+    return values;
+  }
+
+  private Optional<Map<String, Value>> file(Server server, Item item) {
+    String app = SpringApplications.folder(item);
+    Server any = server.with("Accept", "*/*");
+    var response =
+        label != null && server.equals(old)
+            ? any.get("/%s/default/%s/%s", app, label, item.file())
+            : any.get("/%s/default/%s?useDefaultLabel", app, item.file());
+    if (response.isMissing()) {
+      return Optional.empty();
+    }
+    String text = Value.of(response.bytes(), true).text();
+    return Optional.of(Map.of("content", new Value(text, () -> !isPlaintext(text))));
+  }
+
+  /**
+   * Returns whether a value may be secret. A response does not say which strings were decrypted, so
+   * only those that Muster stores in the clear are safe to print.
+   */
+  private boolean isSecret(String key, Property property) {
+    return encryptedKeys.contains(key.substring(key.lastIndexOf('.') + 1))
+        || items.stream().anyMatch(item -> item.secret() && property.source().contains(item.name()))
+        || !(property.value().isNumber()
+            || property.value().isBoolean()
+            || isPlaintext(text(property.value())));
+  }
+
+  private boolean isPlaintext(String text) {
+    return items.stream().anyMatch(item -> item.content().contains(text));
+  }
+
+  private static String text(JsonNode value) {
+    return value.isValueNode() ? value.asText() : value.toString();
+  }
+}
