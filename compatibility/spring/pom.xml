@@ -16,6 +16,8 @@
   <properties>
     <spring-cloud.version>2025.0.0</spring-cloud.version>
     <apollo.version>2.4.0</apollo.version>
+    <!-- Apollo reads its settings once in a JVM. -->
+    <reuseForks>false</reuseForks>
   </properties>
 
   <dependencyManagement>

@@ -47,6 +47,10 @@ public record Muster(Server server, String namespace) {
     do {
       String query = cursor.isEmpty() ? "limit=1000" : "limit=1000&cursor=%s";
       var page = server.get("/api/v1/namespaces/%s/" + resource + query, namespace, cursor);
+      if (page.isMissing()) {
+        throw new ReadException(
+            "Muster has no namespace '" + namespace + "'. Check --url and --namespace.", true);
+      }
       page.json("/" + field).forEach(all::add);
       cursor = page.json("").path("next").asText("");
     } while (!cursor.isEmpty());

@@ -144,8 +144,9 @@ public record Server(
             request.build(),
             HttpResponse.BodyHandlers.ofByteArrayConsumer(
                 chunk -> {
-                  if (body.size() <= RESPONSE_BYTES_MAX) {
-                    chunk.ifPresent(body::writeBytes);
+                  byte[] bytes = chunk.orElse(new byte[0]);
+                  if (body.size() + bytes.length <= RESPONSE_BYTES_MAX) {
+                    body.writeBytes(bytes);
                   } else {
                     result.completeExceptionally(
                         failure(name, url, "more than " + (RESPONSE_BYTES_MAX >> 20) + " MiB"));

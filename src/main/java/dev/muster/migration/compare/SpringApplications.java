@@ -91,14 +91,18 @@ final class SpringApplications {
 
   private static Set<String> documentProfiles(Item file) {
     Set<String> profiles = new TreeSet<>();
-    for (MatchResult match : ON_PROFILE.matcher(file.content()).results().toList()) {
-      String expression = match.group(1);
-      names(expression).forEach(profiles::add);
-      if (expression.contains("&")) {
-        String required = expression.replaceAll("!\\s*(\\([^)]*\\)|[^\\s&|)]+)", "");
-        profiles.add(names(required).collect(Collectors.joining(",")));
-      }
-    }
+    ON_PROFILE
+        .matcher(file.content())
+        .results()
+        .flatMap(match -> Stream.of(match.group(1).split("[,\\n]", -1)))
+        .forEach(
+            expression -> {
+              names(expression).forEach(profiles::add);
+              if (expression.contains("&")) {
+                String required = expression.replaceAll("!\\s*(\\([^)]*\\)|[^\\s&|)]+)", "");
+                profiles.add(names(required).collect(Collectors.joining(",")));
+              }
+            });
     profiles.remove("");
     return profiles;
   }

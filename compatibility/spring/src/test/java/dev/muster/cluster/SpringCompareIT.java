@@ -152,7 +152,7 @@ class SpringCompareIT {
             .web(WebApplicationType.NONE)
             .run(
                 "--spring.config.location=file:" + local + "/",
-"--spring.cloud.config.enabled=true",
+                "--spring.cloud.config.enabled=true",
                 "--spring.profiles.active=" + (profiles.equals("default") ? "" : profiles))) {
       Map<String, String> values = new TreeMap<>();
       for (var source : client.getEnvironment().getPropertySources()) {
