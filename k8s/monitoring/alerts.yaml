@@ -57,6 +57,12 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: "The data uses over 80% of the capacity. Delete data, or raise the budget and the heap."
+        - alert: MusterLeaderTaskRejected
+          expr: rate(muster_leader_task_rejections_total{reason!="conflict"}[5m]) > 0
+          for: 1m
+          labels: {severity: critical}
+          annotations:
+            summary: "Leader tasks on {{ $labels.instance }} are rejected, so health may be stale. Its log names the cause."
         - alert: MusterRateLimited
           expr: rate(muster_requests_limited_total[5m]) > 0
           for: 15m

@@ -17,6 +17,10 @@ tests:
         values: 0.005x10 0.5x60
       - series: 'muster_tree_bytes{job="muster"}'
         values: 10x10 90x60
+      - series: 'muster_leader_task_rejections_total{job="muster", reason="conflict"}'
+        values: 0+5x70
+      - series: 'muster_leader_task_rejections_total{job="muster", reason="capacity"}'
+        values: 0x10 1+5x60
       - series: 'muster_requests_limited_total{job="muster"}'
         values: 0x10 1+5x60
       - series: 'muster_services_protected{job="muster"}'
@@ -46,6 +50,7 @@ tests:
           - {labels: '{alertname="MusterWritesFailing"}', value: 1}
           - {labels: '{alertname="MusterSlowDisk"}', value: 1}
           - {labels: '{alertname="MusterDataNearLimit"}', value: 1}
+          - {labels: '{alertname="MusterLeaderTaskRejected"}', value: 1}
           - {labels: '{alertname="MusterRateLimited"}', value: 1}
           - {labels: '{alertname="MusterMassFailure"}', value: 1}
           - {labels: '{alertname="MusterClockBehind"}', value: 1}

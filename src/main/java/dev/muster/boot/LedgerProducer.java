@@ -2,6 +2,7 @@ package dev.muster.boot;
 
 import dev.muster.audit.Journal;
 import dev.muster.audit.Outbox;
+import dev.muster.config.history.EvictingLedger;
 import dev.muster.config.history.HistoryReaper;
 import dev.muster.config.review.ScheduledRequests;
 import dev.muster.config.rollout.RolloutProgress;
@@ -19,6 +20,7 @@ import dev.muster.duty.Duties;
 import dev.muster.duty.HeartbeatRelay;
 import dev.muster.duty.Heartbeats;
 import dev.muster.duty.NodeReaper;
+import dev.muster.duty.ReportingLedger;
 import dev.muster.duty.SessionExpiry;
 import dev.muster.ledger.ClusterMembership;
 import dev.muster.ledger.Ledger;
@@ -45,6 +47,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -60,22 +63,27 @@ class LedgerProducer {
   /** This node of the cluster: its ledger and its duties, which begin and end together. */
   static final class ClusterNode {
     final RaftLedger ledger;
+    final EvictingLedger store;
+    final ReportingLedger leaderTasks;
     final HeartbeatRelay heartbeats;
     final Leases leases;
     final Duties duties;
 
     ClusterNode(
-        RaftLedger ledger,
+        RaftLedger raft,
         MusterConfig.ZooKeeper zookeeper,
         MasterKeys masterKeys,
         Supplier<Journal> journal) {
-      this.ledger = ledger;
+      this.ledger = raft;
+      this.store = new EvictingLedger(raft, ForkJoinPool.commonPool());
+      this.leaderTasks = new ReportingLedger(store, System::nanoTime);
+      Ledger ledger = leaderTasks;
       this.leases =
           new Leases(
               ledger, new Verdicts(ledger, System::currentTimeMillis), System::currentTimeMillis);
       SessionExpiry expiry =
           new SessionExpiry(ledger, leases, ZnodeSessions.expiryGranularity(zookeeper.tick()));
-      this.heartbeats = new HeartbeatRelay(ledger, ledger.peers(), expiry);
+      this.heartbeats = new HeartbeatRelay(raft, raft.peers(), expiry);
       this.duties =
           new Duties(
               ledger,
@@ -169,6 +177,7 @@ class LedgerProducer {
               masterKeys,
               journal::get);
       LeaseMeters.gauges(registry, node.leases);
+      CapacityMeters.register(registry, node.store, node.leaderTasks);
       var unused = node.ledger.removed().thenRun(LedgerProducer::exitAfterRemoval);
       return node;
     } catch (Exception failed) {
@@ -191,7 +200,7 @@ class LedgerProducer {
   @Singleton
   @Typed(Ledger.class)
   Ledger ledger(ClusterNode node) {
-    return node.ledger;
+    return node.store;
   }
 
   @Produces

@@ -180,17 +180,17 @@ final class CommandWire {
               Change.Add.class,
               record(Change.Add::new, PATH.from(Change.Add::path), LONG.from(Change.Add::delta))));
 
+  private static final Wire<Command.Transact> TRANSACT =
+      record(
+          Command.Transact::new,
+          list(GUARD).from(Command.Transact::guards),
+          list(CHANGE).from(Command.Transact::changes));
+
   static final OneOf<Command> COMMAND =
       oneOf(
           "command",
           Command.class,
-          row(
-              1,
-              Command.Transact.class,
-              record(
-                  Command.Transact::new,
-                  list(GUARD).from(Command.Transact::guards),
-                  list(CHANGE).from(Command.Transact::changes))),
+          row(1, Command.Transact.class, TRANSACT),
           row(
               2,
               Command.OpenSession.class,
@@ -228,5 +228,12 @@ final class CommandWire {
               record(
                   Command.SetTimeToLive::new,
                   SESSION_ID.from(Command.SetTimeToLive::id),
-                  LONG.from(Command.SetTimeToLive::ttlMillis))));
+                  LONG.from(Command.SetTimeToLive::ttlMillis))),
+          row(
+              8,
+              Command.UseReserve.class,
+              record(
+                  Command.UseReserve::new,
+                  TRANSACT.from(Command.UseReserve::transaction),
+                  LONG.from(Command.UseReserve::limitBytes))));
 }

@@ -68,6 +68,8 @@ final class Chain {
       return mix(chain, budget.bytes());
     } else if (command instanceof Command.EnableFeature enable) {
       return mix(chain, enable.feature().number());
+    } else if (command instanceof Command.UseReserve reserved) {
+      return command(chain, reserved.transaction());
     } else if (command instanceof Command.Transact transact) {
       long hash = chain;
       for (Change change : transact.changes()) {

@@ -23,17 +23,41 @@ public sealed interface Command {
 
     @Override
     public Reply applyTo(Draft draft) {
+      return applyTo(draft, 0);
+    }
+
+    private Reply applyTo(Draft draft, long limitBytes) {
       Reply.@Nullable Refused refused = Guard.firstRefusal(guards, draft);
       if (refused != null) {
         return refused;
       }
+      // Names the change that exceeded the budget, unless a later one makes up for it.
+      Reply.@Nullable Refused overBudget = null;
       for (int i = 0; i < changes.size(); i++) {
         refused = changes.get(i).applyTo(draft);
         if (refused != null) {
           return refused.at(guards.size() + i);
         }
+        refused = draft.checkNetGrowth(limitBytes);
+        if (refused == null) {
+          overBudget = null;
+        } else if (overBudget == null) {
+          overBudget = refused.at(guards.size() + i);
+        }
       }
-      return draft.done();
+      return overBudget == null ? draft.done() : overBudget;
+    }
+  }
+
+  /**
+   * A transaction that may grow the tree beyond the data budget, up to {@code limitBytes}. The
+   * proposer decides which transactions qualify, so that policy can change without changing how the
+   * log is applied. Needs {@link Feature#BUDGET_RESERVE}.
+   */
+  record UseReserve(Transact transaction, long limitBytes) implements Command {
+    @Override
+    public Reply applyTo(Draft draft) {
+      return transaction.applyTo(draft, limitBytes);
     }
   }
 

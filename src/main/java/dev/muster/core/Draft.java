@@ -286,20 +286,42 @@ public final class Draft {
     events.add(new Event(revision, type, path, node));
   }
 
-  /** Shrinking always passes. */
+  /** Checks a single change. {@link Feature#BUDGET_RESERVE} replaces this by the check below. */
   private Reply.@Nullable Refused checkBudget(long growthBytes) {
     long after = tree.root().subtreeBytes() + growthBytes;
-    long budget = settings.dataBudgetBytes();
-    return growthBytes <= 0 || after <= budget
+    return settings.has(Feature.BUDGET_RESERVE)
+            || growthBytes <= 0
+            || after <= settings.dataBudgetBytes()
         ? null
-        : Reply.Refused.of(
-            Refusal.DATA_BUDGET,
-            "the tree would weigh "
-                + after
-                + " bytes; the cluster's data budget is "
-                + budget
-                + " bytes: delete something or raise the budget",
-            after);
+        : overBudget(after);
+  }
+
+  /**
+   * Checks the net effect of the changes so far. A transaction that does not grow the tree always
+   * passes, and one that sets the budget may use the larger of the old and the new one.
+   *
+   * @param limitBytes applies instead of the budget if it is larger
+   */
+  Reply.@Nullable Refused checkNetGrowth(long limitBytes) {
+    long after = tree.root().subtreeBytes();
+    long budget = Math.max(base.settings().dataBudgetBytes(), settings.dataBudgetBytes());
+    return !settings.has(Feature.BUDGET_RESERVE)
+            || after <= base.tree().root().subtreeBytes()
+            || after <= Math.max(budget, limitBytes)
+        ? null
+        : overBudget(after);
+  }
+
+  /** Snapshots and their digests contain this text, so it cannot change without a feature. */
+  private Reply.Refused overBudget(long bytes) {
+    return Reply.Refused.of(
+        Refusal.DATA_BUDGET,
+        "the tree would weigh "
+            + bytes
+            + " bytes; the cluster's data budget is "
+            + settings.dataBudgetBytes()
+            + " bytes: delete something or raise the budget",
+        bytes);
   }
 
   // ---- sessions

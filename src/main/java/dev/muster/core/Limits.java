@@ -84,6 +84,8 @@ public final class Limits {
   public static void check(Command command) {
     if (command instanceof Command.Transact transact) {
       check(transact);
+    } else if (command instanceof Command.UseReserve reserved) {
+      check(reserved.transaction());
     } else if (command instanceof Command.OpenSession open) {
       checkTimeToLive(open.ttlMillis());
       atMost("session.owner", utf8Length(open.owner()), SESSION_OWNER_BYTES_MAX, "bytes");

@@ -54,8 +54,10 @@ public class CommandMeters implements LedgerListener {
         reply instanceof Reply.Refused refused
             ? refused.why().name().toLowerCase(Locale.ROOT)
             : "done";
+    Command kind =
+        command instanceof Command.UseReserve reserved ? reserved.transaction() : command;
     commands
-        .computeIfAbsent(new Key(command.getClass(), outcome), this::timer)
+        .computeIfAbsent(new Key(kind.getClass(), outcome), this::timer)
         .record(nanos, TimeUnit.NANOSECONDS);
   }
 

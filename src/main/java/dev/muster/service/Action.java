@@ -21,6 +21,7 @@ public enum Action {
   CONFIG_PUT("config.put", Verb.PUBLISH, Audit.ALWAYS),
   CONFIG_DELETE("config.delete", Verb.PUBLISH, Audit.ALWAYS),
   CONFIG_RESTORE("config.restore", Verb.PUBLISH, Audit.ALWAYS),
+  HISTORY_PURGE("history.purge", Verb.ADMIN, Audit.ALWAYS),
   CONFIG_IMPORT("config.import", Verb.PUBLISH, Audit.ALWAYS),
   CONFIG_COPY("config.copy", Verb.PUBLISH, Audit.ALWAYS),
   TRANSFER_DRY_RUN("read", Verb.PUBLISH, Audit.DENIALS),

@@ -138,7 +138,13 @@ class GoldenFilesTest {
           new Command.SetDataBudget(1L << 30));
 
   private static final List<Command> LATER_COMMANDS =
-      List.of(new Command.HoldSession(7, Long.MIN_VALUE), new Command.SetTimeToLive(7, 40_000));
+      List.of(
+          new Command.HoldSession(7, Long.MIN_VALUE),
+          new Command.SetTimeToLive(7, 40_000),
+          new Command.UseReserve(
+              new Command.Transact(
+                  List.of(new Guard.Exists(PATH)), List.of(new Change.Delete(PATH))),
+              3L << 29));
 
   private static final List<Reply> REPLIES =
       List.of(

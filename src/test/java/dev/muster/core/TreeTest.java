@@ -160,6 +160,37 @@ class TreeTest {
   }
 
   @Test
+  void withTheReserveOnlyNetGrowthCounts() {
+    World world = new World();
+    world.done(put("/a", "1234"), put("/b", ""));
+    world.done(new Command.SetDataBudget(1));
+    world.refused(Refusal.DATA_BUDGET, put("/c", "1234"), delete("/a"));
+    world.done(new Command.EnableFeature(Feature.BUDGET_RESERVE));
+    world.done(put("/c", "1234"), delete("/a"));
+    Reply.Refused refused =
+        world.refused(
+            Refusal.DATA_BUDGET, delete("/b"), put("/d", ""), put("/e", ""), put("/f", ""));
+    assertEquals(2, refused.index());
+  }
+
+  @Test
+  void theReserveNeedsItsFeatureAndEndsAtItsLimit() {
+    World world = new World();
+    world.done(put("/a", ""));
+    long size = world.node("/").subtreeBytes();
+    world.done(new Command.SetDataBudget(size));
+    Command.Transact grow = new Command.Transact(List.of(), List.of(data("/a", "12")));
+    assertEquals(
+        "the tree would weigh 515 bytes; the cluster's data budget is 513 bytes:"
+            + " delete something or raise the budget",
+        world.refused(Refusal.DATA_BUDGET, new Command.UseReserve(grow, size + 2)).detail());
+    world.done(new Command.EnableFeature(Feature.BUDGET_RESERVE));
+    world.refused(Refusal.DATA_BUDGET, grow);
+    world.refused(Refusal.DATA_BUDGET, new Command.UseReserve(grow, size + 1));
+    world.done(new Command.UseReserve(grow, size + 2));
+  }
+
+  @Test
   void settingsThatAreSetAlreadyChangeNothing() {
     World world = new World();
     Reply.Done first = world.done(new Command.EnableFeature(Feature.BASELINE));

@@ -63,4 +63,9 @@ final class InterleavedLedger extends ForwardingLedger {
     stale = null;
     return super.fresh();
   }
+
+  @Override
+  public CompletableFuture<State> confirmed() {
+    return fresh();
+  }
 }

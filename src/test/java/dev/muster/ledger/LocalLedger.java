@@ -49,6 +49,7 @@ public final class LocalLedger implements Ledger, AutoCloseable {
   private final Executor executor;
   private final EventLog events;
   private final LiveState live;
+  private final Reserve reserve = new Reserve();
   private final Queue<Runnable> afterLock = new ConcurrentLinkedQueue<>();
 
   // Guarded by the lock.
@@ -98,7 +99,11 @@ public final class LocalLedger implements Ledger, AutoCloseable {
   public CompletableFuture<Applied> carryOut(Command command) {
     Limits.check(command);
     CompletableFuture<Applied> outcome = new CompletableFuture<>();
-    locked(() -> enter(command, outcome));
+    Command proposed =
+        command instanceof Command.Transact transaction
+            ? reserve.extendBudget(transaction, Cost.of(transaction, local().tree()), local())
+            : command;
+    locked(() -> enter(proposed, outcome));
     return outcome;
   }
 

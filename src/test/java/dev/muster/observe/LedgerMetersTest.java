@@ -127,6 +127,8 @@ class LedgerMetersTest {
     assertTrue(named.size() >= 10, named.toString());
     named.remove("muster_dns_queries_total"); // DnsProducerTest scrapes it from a node that has DNS
     named.remove("muster_requests_limited_total"); // AccessResourceTest does
+    named.remove("muster_history_evictions_total"); // FullClusterIT does
+    named.remove("muster_leader_task_rejections_total"); // FullClusterIT does
     named.remove("muster_nacos_connections"); // NacosGrpcTest does
     named.removeIf(name -> name.startsWith("muster_zookeeper_")); // ZooKeeperProducerTest does
     for (String name : named) {

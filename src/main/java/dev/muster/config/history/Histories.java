@@ -1,18 +1,29 @@
 package dev.muster.config.history;
 
 import dev.muster.config.ConfigLimits;
+import dev.muster.config.Namespaces;
+import dev.muster.config.Outcome;
+import dev.muster.config.Writes;
 import dev.muster.config.history.Releases.Release;
+import dev.muster.config.item.Edits;
+import dev.muster.config.item.Preconditions;
+import dev.muster.core.Command;
+import dev.muster.core.Guard;
 import dev.muster.core.Node;
+import dev.muster.core.Path;
 import dev.muster.core.State;
+import dev.muster.ledger.Ledger;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.namespace.Segments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
-/** Lists the item histories of a namespace. */
+/** Lists and purges the item histories of a namespace. */
 public final class Histories {
   private Histories() {}
 
@@ -65,6 +76,30 @@ public final class Histories {
       }
     }
     return new Page(found, null);
+  }
+
+  /** Deletes an item's superseded releases, or the whole history of a deleted item. */
+  public static CompletableFuture<Outcome> purge(Ledger ledger, String namespace, String item) {
+    return Writes.run(ledger, state -> purge(state, namespace, item));
+  }
+
+  private static Writes.Decision purge(State state, String namespace, String item) {
+    if (!NamespaceNodes.exists(state, namespace)) {
+      return Namespaces.unknown(namespace);
+    }
+    Path path = Releases.of(namespace, item);
+    Node history = state.tree().find(path);
+    if (history == null || history.children().isEmpty()) {
+      return new Writes.Decision.Answer(Edits.unknown(namespace, item).why());
+    }
+    return new Writes.Decision.Submit(
+        Releases.endsInDeletion(history)
+            ? EvictionPlan.removal(path, history)
+            : new Command.Transact(
+                // The purge must include a release that this node has not applied yet.
+                List.of(new Guard.Unchanged(path, history.stat().subtreeRevision())),
+                EvictionPlan.pruning(path, history, history.children().size() - 1).changes()),
+        Preconditions::deleted);
   }
 
   private static @Nullable History history(String item, Node node) {

@@ -205,9 +205,11 @@ public final class Releases {
     String namespace = item.segment(1);
     Path path = of(namespace, Configs.name(item));
     Node history = state.tree().find(path);
-    if (history == null) {
+    // The history of a deleted item may be evicted before this transaction is applied.
+    if (history == null || Configs.asItem(state.tree().find(item)) == null) {
       changes.add(new Change.Ensure(path, Life.persistent()));
-    } else {
+    }
+    if (history != null) {
       Retention.of(state, namespace)
           .droppedBy(action, content.length(), history, state.timeMillis())
           .forEach(name -> changes.add(new Change.DeleteSubtree(path.child(name))));
@@ -251,6 +253,19 @@ public final class Releases {
     PSortedMap<String, String> attributes = release.attributes();
     return new Publication(
         attributes.getOrDefault(AUTHOR, ""), attributes.getOrDefault(MESSAGE, ""));
+  }
+
+  /** Returns whether the change creates a release with content, as opposed to a deletion. */
+  static boolean isPublishedBy(Change change) {
+    return change instanceof Change.Create create
+        && create.path().isAtOrUnder(ALL)
+        && !Action.DELETED.text().equals(create.attributes().get(ACTION));
+  }
+
+  /** Returns whether a history, which must not be empty, ends with the item's deletion. */
+  static boolean endsInDeletion(Node history) {
+    Node newest = history.child(history.children().lastKey());
+    return newest != null && action(newest) == Action.DELETED;
   }
 
   /** Returns the number of the release that a transaction created, or 0. */

@@ -6,17 +6,20 @@ import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
 import dev.muster.core.Path;
 import dev.muster.core.State;
+import dev.muster.ledger.Ledger;
 import dev.muster.ledger.Precondition;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
+import dev.muster.service.Deleted;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWritten;
+import dev.muster.service.config.Outcomes;
 import dev.muster.service.config.PublishWarnings;
 import dev.muster.service.namespace.NamespaceQueries;
 import dev.muster.service.watch.BlockingQueries;
@@ -31,16 +34,22 @@ import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Lists and restores the releases of items, including deleted items. */
+/** Lists, restores and purges the releases of items, including deleted items. */
 @Singleton
 public class HistoryService {
+  private final Ledger ledger;
   private final Configs configs;
   private final BlockingQueries queries;
   private final NamespaceQueries lists;
   private final PublishWarnings warnings;
 
   HistoryService(
-      Configs configs, BlockingQueries queries, NamespaceQueries lists, PublishWarnings warnings) {
+      Ledger ledger,
+      Configs configs,
+      BlockingQueries queries,
+      NamespaceQueries lists,
+      PublishWarnings warnings) {
+    this.ledger = ledger;
     this.configs = configs;
     this.queries = queries;
     this.lists = lists;
@@ -139,6 +148,16 @@ public class HistoryService {
                   .completionStage(write)
                   .flatMap(outcome -> warnings.written(call, key, outcome));
             });
+  }
+
+  /** Permanently deletes all releases of an item except the current one. */
+  public Uni<Versioned<Deleted>> purge(Call call, ItemKey key) {
+    return call.perform(Action.HISTORY_PURGE, key.address())
+        .run(
+            () ->
+                Uni.createFrom()
+                    .completionStage(Histories.purge(ledger, key.namespace(), key.name()))
+                    .map(outcome -> Outcomes.deleted(outcome, key.name())));
   }
 
   static ServiceException noHistory(ItemKey key) {

@@ -14,6 +14,7 @@ import dev.muster.protocol.rest.config.NumberedPageParams;
 import dev.muster.protocol.rest.config.SharedPages;
 import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
+import dev.muster.service.Deleted;
 import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemWritten;
@@ -23,6 +24,7 @@ import dev.muster.service.config.history.HistoryService.ReleasePage;
 import io.smallrye.mutiny.Uni;
 import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -81,5 +83,15 @@ public class HistoryResource {
           "rollback", "is required. Send the release number to roll back to");
     }
     return history.rollBack(by.call(), path.key(), rollback, precondition());
+  }
+
+  @DELETE
+  @Path("/{item:.+}")
+  @Operation(
+      operationId = "purgeHistory",
+      summary = "Permanently delete an item's earlier releases, or a deleted item's history")
+  @Performs(Action.HISTORY_PURGE)
+  public Uni<Versioned<Deleted>> purge(@BeanParam ItemPath path, @BeanParam Attribution by) {
+    return history.purge(by.call(), path.key());
   }
 }

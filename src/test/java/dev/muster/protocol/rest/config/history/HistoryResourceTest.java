@@ -55,6 +55,33 @@ class HistoryResourceTest {
   }
 
   @Test
+  void purgeKeepsOnlyTheCurrentRelease() {
+    String namespace = Http.namespace();
+    for (String item : List.of("a/b", "a")) {
+      publish(namespace, item, "one", "", "").statusCode(201);
+      publish(namespace, item, "two", "", "").statusCode(200);
+    }
+    for (int i = 0; i < 2; i++) {
+      given().delete(history(namespace, "a")).then().statusCode(200).body("name", equalTo("a"));
+    }
+    given().get(history(namespace, "a")).then().body("releases.release", contains(2));
+    given().get(history(namespace, "a/b")).then().body("releases.release", contains(2, 1));
+    given().get(Http.item(namespace, "a")).then().body(equalTo("two"));
+    publish(namespace, "a", "three", "", "").body("release", equalTo(3));
+  }
+
+  @Test
+  void purgeRemovesTheHistoryOfADeletedItem() {
+    String namespace = Http.namespace();
+    publish(namespace, "a", "one", "", "").statusCode(201);
+    given().delete(Http.item(namespace, "a")).then().statusCode(200);
+    given().delete(history(namespace, "a")).then().statusCode(200);
+    given().get(history(namespace, "a")).then().statusCode(404);
+    given().delete(history(namespace, "a")).then().body("code", equalTo("unknown-item"));
+    given().delete(history("absent", "a")).then().body("code", equalTo("unknown-namespace"));
+  }
+
+  @Test
   void whoAndWhyAreTextThatCanBeShown() {
     String namespace = Http.namespace();
     publish(namespace, "x", "one", "An\n", "")

@@ -8,52 +8,70 @@ import dev.muster.watch.Changes;
 import dev.muster.watch.Scope;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
-/** Another ledger, but for what a test wants to be otherwise. */
+/**
+ * The base of decorators. It forwards every call, and {@link #submit} through {@link #carryOut}.
+ */
 public abstract class ForwardingLedger implements Ledger {
-  private final Ledger ledger;
+  private final Ledger delegate;
 
-  protected ForwardingLedger(Ledger ledger) {
-    this.ledger = ledger;
+  protected ForwardingLedger(Ledger delegate) {
+    this.delegate = delegate;
   }
 
   @Override
   public CompletableFuture<Applied> carryOut(Command command) {
-    return ledger.carryOut(command);
+    return delegate.carryOut(command);
   }
 
   @Override
   public State local() {
-    return ledger.local();
+    return delegate.local();
   }
 
   @Override
   public CompletableFuture<State> fresh() {
-    return ledger.fresh();
+    return delegate.fresh();
+  }
+
+  @Override
+  public CompletableFuture<State> confirmed() {
+    return delegate.confirmed();
   }
 
   @Override
   public CompletableFuture<State> at(long revision) {
-    return ledger.at(revision);
+    return delegate.at(revision);
   }
 
   @Override
   public CompletableFuture<Changes> changes(Scope scope, Path path, long afterRevision) {
-    return ledger.changes(scope, path, afterRevision);
+    return delegate.changes(scope, path, afterRevision);
   }
 
   @Override
   public List<Event> events(long revision) {
-    return ledger.events(revision);
+    return delegate.events(revision);
   }
 
   @Override
   public int parked() {
-    return ledger.parked();
+    return delegate.parked();
   }
 
   @Override
   public ClusterStatus status() {
-    return ledger.status();
+    return delegate.status();
+  }
+
+  @Override
+  public long capacityBytes() {
+    return delegate.capacityBytes();
+  }
+
+  @Override
+  public @Nullable Disk disk() {
+    return delegate.disk();
   }
 }

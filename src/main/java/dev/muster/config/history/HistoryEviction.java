@@ -1,0 +1,180 @@
+package dev.muster.config.history;
+
+import dev.muster.core.Command;
+import dev.muster.core.Node;
+import dev.muster.core.Path;
+import dev.muster.core.Reply;
+import dev.muster.core.State;
+import dev.muster.ledger.Ledger;
+import dev.muster.namespace.NamespaceNodes;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deletes history ahead of its {@link Retention} when the cluster is nearly full, one round at a
+ * time. Any node may do so, because every deletion is guarded.
+ */
+final class HistoryEviction {
+  private static final Logger LOG = Logger.getLogger(HistoryEviction.class);
+
+  /** Above this percentage of the capacity a round starts. The shipped alert fires at 80. */
+  private static final int START_PERCENT = 90;
+
+  private static final int TARGET_PERCENT = 85;
+
+  /**
+   * If live data alone exceeds this, eviction would not help. A budget that is lowered by mistake
+   * therefore destroys nothing.
+   */
+  private static final int FUTILE_PERCENT = 110;
+
+  private static final int IN_FLIGHT_MAX = 256;
+  private static final long LOG_INTERVAL_MILLIS = TimeUnit.MINUTES.toMillis(10);
+
+  private final Ledger ledger;
+  private final Executor executor;
+  private final AtomicLong evictions = new AtomicLong();
+
+  // Guarded by this.
+  private CompletableFuture<Void> round = CompletableFuture.completedFuture(null);
+  private @Nullable Scan lastScan;
+  private long nextLogMillis;
+
+  /**
+   * The result of a scan, from which later ones are predicted. Current releases take about as much
+   * space as their items, so evictable history changes as {@link #surplusBytes} does.
+   */
+  private record Scan(long revision, long surplusBytes, long evictableBytes) {}
+
+  /**
+   * Creates an idle eviction.
+   *
+   * @param executor runs the scans
+   */
+  HistoryEviction(Ledger ledger, Executor executor) {
+    this.ledger = ledger;
+    this.executor = executor;
+  }
+
+  /** Returns how many histories this node has removed or shortened. */
+  long evictions() {
+    return evictions.get();
+  }
+
+  /**
+   * Evicts history if the data and the incoming bytes come close to the capacity. Never fails.
+   *
+   * @param urgent whether a write was rejected, so that even a small gain is worth a scan
+   */
+  CompletableFuture<Void> run(long incomingBytes, boolean urgent) {
+    if (!isNeeded(ledger.local(), incomingBytes)) {
+      return CompletableFuture.completedFuture(null);
+    }
+    CompletableFuture<Void> running;
+    synchronized (this) {
+      running = round;
+    }
+    // A round in progress may have been planned before the state that rejected the write.
+    return urgent
+        ? running.thenCompose(done -> joinOrStart(incomingBytes, true))
+        : joinOrStart(incomingBytes, false);
+  }
+
+  private boolean isNeeded(State state, long incomingBytes) {
+    return bytes(state, Path.ROOT) + incomingBytes > percentOfCapacity(START_PERCENT);
+  }
+
+  private synchronized CompletableFuture<Void> joinOrStart(long incomingBytes, boolean urgent) {
+    if (round.isDone() && isWorthScanning(ledger.local(), urgent)) {
+      round =
+          CompletableFuture.supplyAsync(() -> plan(incomingBytes), executor)
+              .thenCompose(commands -> submit(commands, 0))
+              .exceptionally(
+                  failure -> {
+                    LOG.warnf("Failed to evict history; the next write retries: %s", failure);
+                    return null;
+                  });
+    }
+    return round;
+  }
+
+  private boolean isWorthScanning(State state, boolean urgent) {
+    Scan last = lastScan;
+    if (last == null || (urgent && last.revision != revision(state))) {
+      return true;
+    }
+    long evictable = last.evictableBytes + surplusBytes(state) - last.surplusBytes;
+    return evictable > (urgent ? 0 : percentOfCapacity(1)) && !isFutile(state, evictable);
+  }
+
+  private boolean isFutile(State state, long evictableBytes) {
+    return bytes(state, Path.ROOT) - evictableBytes > percentOfCapacity(FUTILE_PERCENT);
+  }
+
+  private List<Command.Transact> plan(long incomingBytes) {
+    State state = ledger.local();
+    if (!isNeeded(state, incomingBytes)) {
+      return List.of();
+    }
+    EvictionPlan plan = new EvictionPlan(state);
+    long size = bytes(state, Path.ROOT);
+    List<Command.Transact> commands =
+        isFutile(state, plan.evictableBytes())
+            ? List.of()
+            : plan.free(size + incomingBytes - percentOfCapacity(TARGET_PERCENT));
+    synchronized (this) {
+      lastScan = new Scan(revision(state), surplusBytes(state), plan.evictableBytes());
+      if (!commands.isEmpty() && state.timeMillis() >= nextLogMillis) {
+        nextLogMillis = state.timeMillis() + LOG_INTERVAL_MILLIS;
+        LOG.warnf(
+            "Evicting history before its retention ends, because the data uses %d of %d bytes."
+                + " Retain less history, or raise the data budget and the heap",
+            size, ledger.capacityBytes());
+      }
+    }
+    return commands;
+  }
+
+  /** Submits the commands in batches. A rejected one has lost to a concurrent write. */
+  private CompletableFuture<Void> submit(List<Command.Transact> commands, int from) {
+    if (from == commands.size()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    int to = Math.min(commands.size(), from + IN_FLIGHT_MAX);
+    return CompletableFuture.allOf(
+            commands.subList(from, to).stream()
+                .map(command -> ledger.submit(command).thenAccept(this::count))
+                .toArray(CompletableFuture[]::new))
+        .thenCompose(done -> submit(commands, to));
+  }
+
+  private void count(Reply reply) {
+    if (reply instanceof Reply.Done) {
+      evictions.incrementAndGet();
+    }
+  }
+
+  long percentOfCapacity(int percent) {
+    return ledger.capacityBytes() * percent / 100;
+  }
+
+  /** Returns the revision that last changed any history. */
+  static long revision(State state) {
+    Node all = state.tree().find(Releases.ALL);
+    return all == null ? 0 : all.stat().subtreeRevision();
+  }
+
+  private static long surplusBytes(State state) {
+    return bytes(state, Releases.ALL) - bytes(state, NamespaceNodes.CONFIG);
+  }
+
+  private static long bytes(State state, Path path) {
+    Node node = state.tree().find(path);
+    return node == null ? 0 : node.subtreeBytes();
+  }
+}
