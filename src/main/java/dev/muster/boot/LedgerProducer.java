@@ -32,6 +32,7 @@ import dev.muster.raft.DataDirectory;
 import dev.muster.raft.RaftConfig;
 import dev.muster.raft.RaftLedger;
 import dev.muster.raft.log.LogOptions;
+import dev.muster.service.agent.NodeCheckPropagation;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.service.kv.SessionReaper;
 import dev.muster.service.znode.EnsembleConfig;
@@ -92,6 +93,7 @@ class LedgerProducer {
                   expiry,
                   new Successions(ledger),
                   new SessionReaper(ledger),
+                  new NodeCheckPropagation(ledger),
                   new EnsembleConfig(ledger, () -> ledger.status().members()),
                   new CriticalReaper(ledger, System::currentTimeMillis),
                   new OverrideReaper(ledger),

@@ -17,6 +17,12 @@ import org.pcollections.PSortedMap;
  *     CriticalReaper} removes the instance
  */
 public record AgentOptions(String host, Health reported, Map<String, Long> removeAfterMillis) {
+  /**
+   * The service in which each namespace stores its agents' nodes and standalone checks, so that
+   * leases and probes work for them as for instances. Clients do not discover it.
+   */
+  public static final String NODES_SERVICE = "consul:nodes";
+
   private static final String PREFIX = "agent.";
   private static final String HOST = PREFIX + "host";
   private static final String REMOVE_AFTER = PREFIX + "remove-after.";

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * leader, which alone knows who is silent; guarded by {@link Leases}.
  */
 final class Lapse {
+  private static final long FOREVER_MILLIS = Long.MAX_VALUE / 4;
+
   /**
    * One of the instances.
    *
@@ -89,7 +91,11 @@ final class Lapse {
       }
       own = Lifetime.isOwn(node);
       if (own) {
-        graceMillis = StoredInstance.graceMillis(node.data()).orElse(session.ttlMillis());
+        // Removing an expired standalone check would make its services look healthy.
+        graceMillis =
+            path.parent().name().equals(AgentOptions.NODES_SERVICE)
+                ? FOREVER_MILLIS
+                : StoredInstance.graceMillis(node.data()).orElse(session.ttlMillis());
       }
       instances.add(
           new Instance(

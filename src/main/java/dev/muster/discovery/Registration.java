@@ -1,5 +1,6 @@
 package dev.muster.discovery;
 
+import dev.muster.core.Feature;
 import dev.muster.core.Guard;
 import dev.muster.core.Node;
 import dev.muster.core.Session;
@@ -126,8 +127,17 @@ public record Registration(
     return AgentOptions.store(agent, safeguards.in(status.withMaintenance(maintenance).in(base)));
   }
 
-  /** Returns the guards under which the result of {@link #attributes} is still valid. */
+  /**
+   * Returns the guards under which the result of {@link #attributes} is still valid. Fails if a
+   * member could not read the checks.
+   */
   List<Guard> guards(InstanceKey key, @Nullable Node before, State state) {
+    if (!state.settings().has(Feature.EXTENDED_CATALOG)
+        && checks.stream().anyMatch(CheckSpec::isExtended)) {
+      throw new InvalidInstanceException(
+          "checks",
+          "a request body, PUT, PATCH, DELETE or a timeout above the interval needs all members of the cluster to be upgraded");
+    }
     List<Guard> guards = new ArrayList<>(hosts().map(host -> Hosts.asSeen(state, host)).toList());
     if (setsStatus() && before != null) {
       guards.add(new Guard.Modified(key.path(), before.stat().modifiedRevision()));

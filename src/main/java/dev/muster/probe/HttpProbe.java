@@ -84,7 +84,10 @@ final class HttpProbe {
       request.putHeader(header.getKey(), header.getValue());
     }
     request.exceptionHandler(attempt::failed);
-    request.send().onSuccess(this::answered).onFailure(attempt::failed);
+    String body = spec.body();
+    (body == null ? request.send() : request.send(body))
+        .onSuccess(this::answered)
+        .onFailure(attempt::failed);
   }
 
   private void answered(HttpClientResponse response) {

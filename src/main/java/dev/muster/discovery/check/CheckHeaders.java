@@ -2,6 +2,7 @@ package dev.muster.discovery.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.muster.core.Bytes;
 import dev.muster.discovery.InvalidInstanceException;
@@ -16,12 +17,15 @@ public final class CheckHeaders {
 
   private CheckHeaders() {}
 
-  /** Returns a stored instance with every header value masked. */
+  /** Returns a stored instance with every header value and request body masked. */
   public static Bytes mask(Bytes stored) {
     try {
       JsonNode instance = JSON.readTree(stored.array());
       for (JsonNode check : instance.path(StoredChecks.FIELD)) {
         check.path("headers").properties().forEach(header -> header.setValue(new TextNode(MASK)));
+        if (check instanceof ObjectNode fields && fields.has("body")) {
+          fields.put("body", MASK);
+        }
       }
       return Bytes.wrap(JSON.writeValueAsBytes(instance));
     } catch (IOException e) {
@@ -40,6 +44,10 @@ public final class CheckHeaders {
         throw new InvalidInstanceException(
             "checks[" + i + "].headers",
             "contains the placeholder " + MASK + "; send the real value");
+      }
+      if (checks.get(i) instanceof CheckSpec.Http http && MASK.equals(http.body())) {
+        throw new InvalidInstanceException(
+            "checks[" + i + "].body", "is the placeholder " + MASK + "; send the real value");
       }
     }
     return checks;

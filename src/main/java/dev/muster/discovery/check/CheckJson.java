@@ -75,6 +75,7 @@ public final class CheckJson {
     json.writeEndObject();
     json.writeStringField("expectedStatus", http.expectedStatus().toString());
     writeIfTold(json, "bodyContains", http.bodyContains());
+    writeIfTold(json, "body", http.body());
   }
 
   private static void writeIfTold(JsonGenerator json, String field, @Nullable String value)
@@ -210,7 +211,8 @@ public final class CheckJson {
         headers(fields.take("headers")),
         status == null ? StatusRanges.SUCCESS : StatusRanges.parse(status),
         fields.text("bodyContains"),
-        https && tls == null ? TlsTerms.DEFAULT : tls);
+        https && tls == null ? TlsTerms.DEFAULT : tls,
+        fields.text("body"));
   }
 
   private static SortedMap<String, String> headers(@Nullable JsonNode json) {

@@ -11,7 +11,7 @@ public final class CheckLimits {
   public static final long INTERVAL_MILLIS_MAX = 3_600_000;
   public static final long INTERVAL_MILLIS_DEFAULT = 10_000;
 
-  /** A timeout is at most the interval, too: probes of one check never overlap. */
+  /** Probes of one check never overlap, so a slow one delays the next. */
   public static final long TIMEOUT_MILLIS_MIN = 100;
 
   public static final long TIMEOUT_MILLIS_MAX = 60_000;
@@ -22,6 +22,7 @@ public final class CheckLimits {
   public static final int UNHEALTHY_THRESHOLD_DEFAULT = 3;
 
   public static final int PATH_BYTES_MAX = 512;
+  public static final int REQUEST_BODY_BYTES_MAX = 4 << 10;
   public static final int HEADERS_MAX = 16;
   public static final int HEADER_NAME_LENGTH_MAX = 64;
   public static final int HEADER_VALUE_BYTES_MAX = 256;

@@ -30,12 +30,23 @@ public sealed interface CheckSpec {
   }
 
   /**
+   * Returns whether a member without {@link dev.muster.core.Feature#EXTENDED_CATALOG} cannot read
+   * this check.
+   */
+  default boolean isExtended() {
+    return terms().timeoutMillis() > terms().intervalMillis()
+        || (this instanceof Http http
+            && (http.body != null || !Http.BASELINE_METHODS.contains(http.method)));
+  }
+
+  /**
    * A request. Redirects are not followed: a redirect is a good answer if its status is expected.
    *
    * @param path from the slash on, with the query if there is one
    * @param headers by lower-case name; {@code host} replaces the address
    * @param bodyContains what must be found among the first bytes of the body; absent for anything
    * @param tls absent for http, there for https
+   * @param body the request body, or null for none
    */
   record Http(
       CheckTerms terms,
@@ -44,9 +55,13 @@ public sealed interface CheckSpec {
       SortedMap<String, String> headers,
       StatusRanges expectedStatus,
       @Nullable String bodyContains,
-      @Nullable TlsTerms tls)
+      @Nullable TlsTerms tls,
+      @Nullable String body)
       implements CheckSpec {
-    public static final Set<String> METHODS = Set.of("GET", "HEAD", "OPTIONS", "POST");
+    public static final Set<String> METHODS =
+        Set.of("GET", "HEAD", "OPTIONS", "POST", "PUT", "PATCH", "DELETE");
+
+    private static final Set<String> BASELINE_METHODS = Set.of("GET", "HEAD", "OPTIONS", "POST");
 
     private static final Pattern PATH = Pattern.compile("/[!-\"$-~]*");
     // What Latin-1 and UTF-8 would write differently has no certain meaning in a header.
@@ -79,12 +94,27 @@ public sealed interface CheckSpec {
             "method", "must be one of " + String.join(", ", METHODS.stream().sorted().toList()));
       }
       headers = checkHeaders(headers);
+      if (body != null) {
+        Fields.utf8AtMost("body", body, 1, CheckLimits.REQUEST_BODY_BYTES_MAX);
+      }
       if (bodyContains != null) {
         Fields.utf8AtMost("bodyContains", bodyContains, 1, CheckLimits.BODY_CONTAINS_BYTES_MAX);
         if (method.equals("HEAD")) {
           throw new InvalidInstanceException("bodyContains", "cannot be used with HEAD");
         }
       }
+    }
+
+    /** Creates a check without a request body. */
+    public Http(
+        CheckTerms terms,
+        String path,
+        String method,
+        SortedMap<String, String> headers,
+        StatusRanges expectedStatus,
+        @Nullable String bodyContains,
+        @Nullable TlsTerms tls) {
+      this(terms, path, method, headers, expectedStatus, bodyContains, tls, null);
     }
 
     /** A GET that any success answers well. */

@@ -50,8 +50,8 @@ public record CheckTerms(
         "timeoutMillis",
         timeoutMillis,
         CheckLimits.TIMEOUT_MILLIS_MIN,
-        Math.min(intervalMillis, CheckLimits.TIMEOUT_MILLIS_MAX),
-        "ms, and at most the interval");
+        CheckLimits.TIMEOUT_MILLIS_MAX,
+        "ms");
     Fields.between("healthyThreshold", healthyThreshold, 1, CheckLimits.THRESHOLD_MAX, "probes");
     Fields.between(
         "unhealthyThreshold", unhealthyThreshold, 1, CheckLimits.THRESHOLD_MAX, "probes");

@@ -42,6 +42,16 @@ public class ConsulAdapter extends HttpAdapter {
               "No path to datacenter: muster.consul.datacenter is '" + datacenter + "'.")
           .withStatus(500);
     }
+    for (String parameter : List.of("peer", "sameness-group")) {
+      if (!exchange.parameter(parameter, "").isEmpty()) {
+        throw ServiceException.invalidParameter(parameter, "is not supported: Muster has no peers");
+      }
+    }
+    String partition = exchange.parameter("partition", exchange.header("X-Consul-Partition"));
+    if (!partition.isEmpty() && !partition.equals(DEFAULT_NAMESPACE)) {
+      throw ServiceException.invalidParameter(
+          "partition", "must be default: Muster has no other partitions");
+    }
     String selected = exchange.parameter("ns", exchange.header("X-Consul-Namespace"));
     return selected.isEmpty() || selected.equals(DEFAULT_NAMESPACE)
         ? exchange.namespace()
@@ -58,7 +68,11 @@ public class ConsulAdapter extends HttpAdapter {
       case UNAVAILABLE, REVISION_NOT_REACHED, CONTENTION -> text(500, error.detail());
       // A 404 would be taken for a missing key.
       case UNKNOWN_NAMESPACE -> text(400, error.detail());
-      default -> text(error.status(), error.detail());
+      // OpenTofu and Terraform split a state into chunks only after these words.
+      default ->
+          text(
+              error.status(),
+              (error.status() == 413 ? "Request too large: " : "") + error.detail());
     };
   }
 }

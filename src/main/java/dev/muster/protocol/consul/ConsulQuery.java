@@ -2,10 +2,12 @@ package dev.muster.protocol.consul;
 
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.service.ErrorCode;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
+import dev.muster.service.cluster.ReplicaStatus;
 import dev.muster.service.watch.ReadOptions;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
@@ -17,19 +19,22 @@ import java.util.function.Function;
  *
  * @param index the {@code X-Consul-Index} that the client has, or 0 to respond at once
  */
-public record ConsulQuery(boolean stale, boolean consistent, long index, Duration timeout) {
+public record ConsulQuery(
+    ReplicaStatus replica, boolean stale, boolean consistent, long index, Duration timeout) {
   /** Longer waits end early, before the connection's idle timeout. Clients then ask again. */
   private static final Duration WAIT_MAX = Duration.ofSeconds(RequestLimits.WAIT_SECONDS_MAX);
 
-  public static ConsulQuery of(Exchange exchange) {
+  public static ConsulQuery of(Exchange exchange, ReplicaStatus replica) {
     boolean stale = exchange.has("stale") || exchange.has("max_stale") || exchange.has("cached");
     if (stale && exchange.has("consistent")) {
       throw ServiceException.invalidParameter("consistent", "conflicts with 'stale' and 'cached'");
     }
     long index = unsigned(exchange, "index");
     Duration wait = GoDuration.parse("wait time", exchange.parameter("wait", "0"));
+    Duration staleMax = GoDuration.parse("max_stale", exchange.parameter("max_stale", "0"));
     return new ConsulQuery(
-        stale,
+        replica,
+        stale && (staleMax.isZero() || replica.contact().lost().compareTo(staleMax) <= 0),
         exchange.has("consistent"),
         index < 0 ? Long.MAX_VALUE : index,
         wait.isZero() || wait.compareTo(WAIT_MAX) > 0 ? WAIT_MAX : wait);
@@ -46,10 +51,15 @@ public record ConsulQuery(boolean stale, boolean consistent, long index, Duratio
 
   /** Adds the headers that clients require on every query response, including a 404. */
   public static HttpResult withIndex(HttpResult result, long version) {
+    return withIndex(result, version, new ReplicaStatus.LeaderContact(true, Duration.ZERO));
+  }
+
+  private static HttpResult withIndex(
+      HttpResult result, long version, ReplicaStatus.LeaderContact leader) {
     return result
         .withHeader("X-Consul-Index", Long.toString(Math.max(1, version)))
-        .withHeader("X-Consul-KnownLeader", "true")
-        .withHeader("X-Consul-LastContact", "0");
+        .withHeader("X-Consul-KnownLeader", Boolean.toString(leader.known()))
+        .withHeader("X-Consul-LastContact", Long.toString(leader.lost().toMillis()));
   }
 
   /**
@@ -66,7 +76,17 @@ public record ConsulQuery(boolean stale, boolean consistent, long index, Duratio
     return result.flatMap(
         found ->
             Workers.run(
-                found.large(), () -> withIndex(encode.apply(found.get()), found.version())));
+                found.large(),
+                () -> withIndex(encode.apply(found.get()), found.version(), leaderContact())));
+  }
+
+  /** Only a stale query may be answered without a leader, even if it has waited on local data. */
+  private ReplicaStatus.LeaderContact leaderContact() {
+    ReplicaStatus.LeaderContact leader = replica.contact();
+    if (!stale && !leader.known()) {
+      throw new ServiceException(ErrorCode.UNAVAILABLE, "No cluster leader");
+    }
+    return leader;
   }
 
   private <T> Uni<Versioned<T>> block(Function<ReadOptions, Uni<Versioned<T>>> read) {
@@ -80,13 +100,16 @@ public record ConsulQuery(boolean stale, boolean consistent, long index, Duratio
 
   /**
    * Handles an index above the resource's. Either this node lags, or the index is from another
-   * resource, or it is from another cluster and the client must learn that at once.
+   * resource, or it is from another cluster or from before a restore, and the client must learn
+   * that at once.
    */
   private <T> Uni<Versioned<T>> catchUp(Function<ReadOptions, Uni<Versioned<T>>> read) {
     return read.apply(immediate(true))
         .flatMap(
             found ->
-                found.version() > index || found.revision() < index
+                found.version() > index
+                        || found.revision() < index
+                        || replica.wasRestoredAfter(index)
                     ? Uni.createFrom().item(found)
                     : await(read, List.of(found.version())));
   }

@@ -1,31 +1,44 @@
 package dev.muster.service.discovery;
 
 import dev.muster.access.Verb;
+import dev.muster.discovery.AgentOptions;
 import dev.muster.discovery.Discovery;
 import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.LeaseReports;
 import dev.muster.discovery.Registration;
+import dev.muster.ledger.Ledger;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.agent.NodeCheckPropagation;
+import dev.muster.service.agent.NodeRecords;
+import dev.muster.service.agent.ServiceEntry;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.WatchPoint;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Serves protocols whose clients address instances by host and id, without naming the service. */
 @Singleton
 public class AgentService {
+  private final Ledger ledger;
+  private final LeaseReports reports;
   private final Discovery discovery;
   private final BlockingQueries queries;
 
-  AgentService(Discovery discovery, BlockingQueries queries) {
+  AgentService(Ledger ledger, Discovery discovery, LeaseReports reports, BlockingQueries queries) {
+    this.ledger = ledger;
+    this.reports = reports;
     this.discovery = discovery;
     this.queries = queries;
   }
@@ -38,6 +51,31 @@ public class AgentService {
       Function<NamespaceView, Observation<T>> render) {
     return call.perform(Action.BROWSE, Addresses.services(namespace))
         .run(() -> poll(call, namespace, Set.of(Verb.READ), options, render));
+  }
+
+  /**
+   * Like {@link #browse}, for a caller that must be allowed to read a service that may not exist.
+   */
+  public <T> Uni<Versioned<T>> browseFor(
+      Call call,
+      String namespace,
+      String service,
+      ReadOptions options,
+      Function<NamespaceView, Observation<T>> render) {
+    return call.perform(Action.READ, Addresses.service(namespace, service))
+        .run(() -> poll(call, namespace, Set.of(Verb.READ), options, render));
+  }
+
+  /** Returns the service names on this node that differ from the text at most in case. */
+  public List<String> spellings(String namespace, String text) {
+    return ServiceView.ignoringCase(ledger.local(), namespace, text).stream()
+        .map(ServiceView::name)
+        .toList();
+  }
+
+  /** Returns whether the caller may register nodes and node checks. */
+  public boolean mayRegisterNodes(Call call, String namespace) {
+    return call.may(Verb.REGISTER, Addresses.service(namespace, AgentOptions.NODES_SERVICE));
   }
 
   /**
@@ -67,6 +105,56 @@ public class AgentService {
         .submit(
             () -> discovery.upsert(key, update),
             done -> Versioned.at(done.revision(), key).createdIf(done.created()));
+  }
+
+  /** Creates or changes a record. The caller needs permission for its old and its new owner. */
+  public Uni<Versioned<InstanceKey>> upsertRecord(
+      Call call, InstanceKey key, Function<@Nullable Registration, Registration> update) {
+    Function<@Nullable Registration, Registration> authorized =
+        current -> {
+          Registration wanted = update.apply(current);
+          for (Registration each : current == null ? List.of(wanted) : List.of(current, wanted)) {
+            call.require(Verb.REGISTER, NodeRecords.address(key, each.instance()));
+          }
+          return wanted;
+        };
+    return call.perform(Action.INSTANCE_PUT)
+        .requiring(null, Addresses.services(key.namespace()))
+        .submit(
+            () -> discovery.upsert(key, authorized), done -> Versioned.at(done.revision(), key));
+  }
+
+  /** Renews the lease of an instance or record, and stores the reported health, if any. */
+  public Uni<Versioned<InstanceKey>> renew(
+      Call call, ServiceEntry entry, LeaseReports.@Nullable Told report) {
+    InstanceKey key = entry.key();
+    return call.perform(Action.INSTANCE_PUT, entry.accessAddress())
+        .submit(
+            () ->
+                discovery
+                    .renew(key)
+                    .thenCompose(
+                        lease ->
+                            report == null
+                                ? CompletableFuture.completedFuture(key)
+                                : reports.tell(key, report).thenApply(heard -> key)),
+            Versioned::of);
+  }
+
+  /** Removes an instance or record. */
+  public Uni<Versioned<InstanceKey>> remove(Call call, ServiceEntry entry) {
+    return call.perform(Action.INSTANCE_DELETE, entry.accessAddress())
+        .submit(
+            () -> discovery.deregister(entry.key(), null),
+            done -> Versioned.at(done.revision(), done.key()));
+  }
+
+  /** Applies a node's standalone checks to its instances without waiting for the leader. */
+  public Uni<Void> applyNodeChecks(String namespace, String node) {
+    return Workers.resumeHere(
+            Uni.createFrom()
+                .completionStage(() -> NodeCheckPropagation.update(ledger, namespace, node)))
+        .replaceWithVoid();
   }
 
   private <T> Uni<Versioned<T>> poll(

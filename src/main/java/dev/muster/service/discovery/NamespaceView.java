@@ -2,11 +2,14 @@ package dev.muster.service.discovery;
 
 import dev.muster.access.Address;
 import dev.muster.access.Verb;
+import dev.muster.core.Feature;
 import dev.muster.core.State;
+import dev.muster.discovery.AgentOptions;
 import dev.muster.discovery.Hosts;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
+import dev.muster.service.Versioned;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -45,8 +48,33 @@ public final class NamespaceView extends CatalogView {
         ? Stream.empty()
         : node.children().entrySet().stream()
             .map(child -> new ServiceView(state, namespace, child.getKey(), child.getValue()))
+            .filter(service -> !service.name().equals(AgentOptions.NODES_SERVICE))
             .filter(test)
-            .filter(service -> complete || isVisible(Addresses.service(namespace, service.name())));
+            .filter(this::isVisible);
+  }
+
+  /** Returns the visible services whose names differ from the text at most in case. */
+  public Stream<ServiceView> servicesIgnoringCase(String text) {
+    return ServiceView.ignoringCase(state, namespace, text).stream().filter(this::isVisible);
+  }
+
+  /** Returns the latest revision that created or deleted a service. */
+  public long servicesVersion() {
+    return node == null ? Versioned.ABSENT : node.stat().childrenRevision();
+  }
+
+  /** Returns the Consul nodes and standalone checks, even if they are not {@link #isVisible}. */
+  public ServiceView nodeRecords() {
+    return ServiceView.at(state, namespace, AgentOptions.NODES_SERVICE);
+  }
+
+  /** Returns whether every member supports {@link Feature#EXTENDED_CATALOG}. */
+  public boolean isExtended() {
+    return state.settings().has(Feature.EXTENDED_CATALOG);
+  }
+
+  public boolean isVisible(ServiceView service) {
+    return complete || isVisible(Addresses.service(namespace, service.name()));
   }
 
   private boolean isVisible(Address address) {

@@ -5,6 +5,7 @@ import dev.muster.core.Path;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
 import dev.muster.namespace.NamespaceNodes;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -54,6 +55,11 @@ public final class PublicCatalog {
           namespace,
           name,
           state.tree().find(NamespaceNodes.services(namespace).child(name)));
+    }
+
+    /** Returns the services whose names differ from the text at most in case. */
+    public List<ServiceView> servicesIgnoringCase(String namespace, String text) {
+      return ServiceView.ignoringCase(state, namespace, text);
     }
 
     private Set<String> children(Path path) {

@@ -5,6 +5,7 @@ import dev.muster.config.ConfigLimits;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
+import dev.muster.discovery.AgentOptions;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.namespace.NamespaceNodes;
 import dev.muster.service.Cursor;
@@ -68,7 +69,7 @@ public final class ServiceSet extends CatalogView {
       @Schema(description = "The total count before filtering") long total,
       @Nullable String next) {}
 
-  /** Returns the services, sorted by namespace and name. */
+  /** Returns the services that clients discover, sorted by namespace and name. */
   public List<ServiceView> services() {
     List<ServiceView> all = new ArrayList<>();
     byNamespace()
@@ -76,6 +77,7 @@ public final class ServiceSet extends CatalogView {
             (namespace, services) ->
                 services.forEach(
                     (name, service) -> all.add(new ServiceView(state, namespace, name, service))));
+    all.removeIf(service -> service.name().equals(AgentOptions.NODES_SERVICE));
     return all;
   }
 

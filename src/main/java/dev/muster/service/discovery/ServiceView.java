@@ -2,10 +2,13 @@ package dev.muster.service.discovery;
 
 import dev.muster.core.Node;
 import dev.muster.core.State;
+import dev.muster.discovery.AgentOptions;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.Protection;
 import dev.muster.discovery.Selection;
 import dev.muster.discovery.ServiceSettings;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +22,29 @@ public final class ServiceView extends CatalogView {
     super(state, node);
     this.namespace = namespace;
     this.name = name;
+  }
+
+  public static ServiceView at(State state, String namespace, String name) {
+    Node services = state.tree().find(InstanceKey.namespacePath(namespace));
+    return new ServiceView(state, namespace, name, services == null ? null : services.child(name));
+  }
+
+  /** Returns the services whose names differ from the text at most in case. */
+  static List<ServiceView> ignoringCase(State state, String namespace, String text) {
+    return Spellings.of(state.tree().find(InstanceKey.namespacePath(namespace)), text).stream()
+        .filter(name -> !name.equals(AgentOptions.NODES_SERVICE))
+        .map(name -> at(state, namespace, name))
+        .toList();
+  }
+
+  /** Returns the namespace's Consul nodes and standalone checks, at the same revision. */
+  public ServiceView nodeRecords() {
+    return at(state, namespace, AgentOptions.NODES_SERVICE);
+  }
+
+  /** Returns the instance ids that differ from the text at most in case. */
+  public List<String> idsIgnoringCase(String text) {
+    return Spellings.of(node, text);
   }
 
   public String namespace() {
@@ -42,6 +68,12 @@ public final class ServiceView extends CatalogView {
         : InstanceKey.instances(node, prefix).entrySet().stream()
             .takeWhile(child -> child.getKey().startsWith(prefix))
             .map(child -> InstanceView.asRegistered(state, child.getKey(), child.getValue()));
+  }
+
+  /** Returns one instance, without applying weight rules. */
+  public Optional<InstanceView> instance(String id) {
+    return Optional.ofNullable(node == null || !InstanceKey.isId(id) ? null : node.child(id))
+        .map(found -> InstanceView.asRegistered(state, id, found));
   }
 
   public int size() {

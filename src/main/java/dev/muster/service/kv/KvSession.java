@@ -5,7 +5,8 @@ import dev.muster.core.Node;
 import dev.muster.core.State;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.InstanceKey;
-import dev.muster.discovery.InstanceStatus;
+import dev.muster.service.agent.ServiceEntry;
+import dev.muster.service.discovery.ServiceView;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +32,8 @@ public record KvSession(String id, Spec spec, long createIndex) {
    * @param lockDelay how long its keys cannot be locked after it ends
    * @param deletesKeys whether its keys are deleted instead of released when it ends
    * @param ttl the TTL as the client wrote it, or an empty string
-   * @param serviceChecks the instance of each check. The session ends if one is critical or gone.
+   * @param serviceChecks for each check, the instance of its service or the record of the node
+   *     check. The session ends if one of these checks is critical or gone.
    */
   public record Spec(
       String name,
@@ -81,16 +83,40 @@ public record KvSession(String id, Spec spec, long createIndex) {
 
   /** A restore ends all sessions, because their locks may have been granted to others since. */
   static boolean isLive(State state, String namespace, Node stored) {
+    return isLive(state, namespace, stored, 0);
+  }
+
+  /**
+   * Like {@link #isLive(State, String, Node)}, but skips checks that passed at a revision and have
+   * not changed.
+   */
+  static boolean isLive(State state, String namespace, Node stored, long liveAtRevision) {
+    long since = stored.stat().createdRevision() <= liveAtRevision ? liveAtRevision : 0;
     long lease = lease(stored);
     return (lease == 0 || state.sessions().containsKey(lease))
         && stored.stat().createdRevision() >= state.restoredRevision()
-        && serviceChecks(namespace, stored).values().stream()
-            .allMatch(key -> isHealthy(state, key));
+        && serviceChecks(namespace, stored).entrySet().stream()
+            .allMatch(
+                check ->
+                    isUnchanged(state, check.getValue(), since)
+                        || isHealthy(state, check.getKey(), check.getValue()));
   }
 
-  static boolean isHealthy(State state, InstanceKey key) {
-    Node instance = state.tree().find(key.path());
-    return instance != null && InstanceStatus.health(instance) != Health.CRITICAL;
+  private static boolean isUnchanged(State state, InstanceKey owner, long since) {
+    ServiceView service = ServiceView.at(state, owner.namespace(), owner.service());
+    return since > 0
+        && Math.max(service.monotonicVersion(), service.nodeRecords().version()) <= since;
+  }
+
+  static boolean isHealthy(State state, String check, InstanceKey owner) {
+    return ServiceEntry.find(ServiceView.at(state, owner.namespace(), owner.service()), owner.id())
+        .flatMap(entry -> entry.check(check))
+        .filter(found -> found.status() != Health.CRITICAL)
+        .isPresent();
+  }
+
+  static boolean isOn(Node stored, String node) {
+    return node.equals(stored.attributes().get(NODE));
   }
 
   /** Returns the id of the core session that enforces the TTL, or 0 if there is no TTL. */

@@ -20,6 +20,7 @@ import dev.muster.service.NamespaceChecks;
 import dev.muster.service.ServiceException;
 import dev.muster.service.ServiceOperation;
 import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -114,6 +116,67 @@ public class KvSessionService {
             revision -> Versioned.at(revision, id));
   }
 
+  /**
+   * Ends the sessions of a node that is being deregistered. That needs permission only if it has
+   * any.
+   */
+  public Uni<Void> destroyAllOn(Call call, String namespace, String node) {
+    return call.perform(Action.SESSION_DELETE)
+        .submit(
+            () ->
+                steps
+                    .ledger()
+                    .confirmed()
+                    .thenCompose(
+                        state ->
+                            endAll(
+                                state,
+                                namespace,
+                                stored -> KvSession.isOn(stored, node),
+                                stored -> {
+                                  call.require(Verb.LOCK, KvNodes.SESSIONS.address(namespace));
+                                  return SessionInvalidation.Cause.by(call, "node-deregistered");
+                                })),
+            done -> Versioned.of(node))
+        .replaceWithVoid();
+  }
+
+  /**
+   * Ends the sessions of a node whose checks have just failed or been removed. The leader would
+   * miss a check that recovers before its next scan.
+   */
+  public Uni<Void> endFailedOn(String namespace, String node) {
+    return Workers.resumeHere(
+        Uni.createFrom()
+            .completionStage(
+                () -> {
+                  State state = steps.ledger().local();
+                  return endAll(
+                      state,
+                      namespace,
+                      stored ->
+                          KvSession.isOn(stored, node)
+                              && !KvSession.isLive(state, namespace, stored),
+                      stored -> SessionInvalidation.Cause.of(state, stored));
+                }));
+  }
+
+  private CompletableFuture<Void> endAll(
+      State state,
+      String namespace,
+      Predicate<Node> test,
+      Function<Node, SessionInvalidation.Cause> cause) {
+    CompletableFuture<Long> last = CompletableFuture.completedFuture(state.revision());
+    for (var session : KvNodes.SESSIONS.members(state, namespace).entrySet()) {
+      if (test.test(session.getValue())) {
+        last =
+            last.thenCompose(
+                done -> end(state, namespace, session.getKey(), cause.apply(session.getValue())));
+      }
+    }
+    return last.thenAccept(revision -> {});
+  }
+
   /** Reads or watches a session. The list is empty if it does not exist. */
   public Uni<Versioned<List<KvSession>>> get(
       Call call, String namespace, String id, ReadOptions options) {
@@ -188,7 +251,7 @@ public class KvSessionService {
     spec.serviceChecks()
         .forEach(
             (check, instance) -> {
-              if (!KvSession.isHealthy(state, instance)) {
+              if (!KvSession.isHealthy(state, check, instance)) {
                 throw new ServiceException(
                     ErrorCode.INVALID_FIELD, "Check '" + check + "' is in critical state");
               }

@@ -203,6 +203,8 @@ final class KvTransaction {
           case UNLOCK -> "";
           default -> holder;
         };
+    // As in Consul, a plain write keeps the holder but resets the lock index.
+    boolean plain = operation.kind() == Kind.SET || operation.kind() == Kind.CAS;
     boolean acquires = holder.isEmpty() && !session.isEmpty();
     // Recreating a key that this transaction deleted replaces the item, which keeps its node.
     Node node = state.tree().find(draft.stored.id().path());
@@ -212,7 +214,7 @@ final class KvTransaction {
             operation.value(),
             operation.flags(),
             session,
-            (before == null ? 0 : before.lockIndex()) + (acquires ? 1 : 0),
+            (before == null || plain ? 0 : before.lockIndex()) + (acquires ? 1 : 0),
             node == null ? PENDING : node.stat().createdRevision(),
             PENDING);
     draft.entry = after;

@@ -34,6 +34,9 @@ public final class SessionReaper implements Duty {
   private Tenure tenure = new Tenure(0);
   private long sweptMillis;
 
+  /** The latest revision at which every session was live. */
+  private long liveAtRevision;
+
   public SessionReaper(Ledger ledger) {
     this.steps = new Steps(ledger, new Turns());
   }
@@ -42,6 +45,7 @@ public final class SessionReaper implements Duty {
   public void begin(Tenure newTenure) {
     tenure = newTenure;
     sweptMillis = 0;
+    liveAtRevision = 0;
   }
 
   @Override
@@ -54,22 +58,33 @@ public final class SessionReaper implements Duty {
     if (all == null) {
       return;
     }
-    all.children().keySet().forEach(namespace -> invalidateEnded(state, namespace));
+    boolean allLive = true;
+    for (String namespace : all.children().keySet()) {
+      allLive &= !invalidateEnded(state, namespace);
+    }
+    if (allLive) {
+      liveAtRevision = state.revision();
+    }
     if (tenureMillis - sweptMillis >= SWEEP_INTERVAL_MILLIS) {
       sweptMillis = tenureMillis;
       all.children().keySet().forEach(namespace -> removeOrphanedLocks(state, namespace));
     }
   }
 
-  private void invalidateEnded(State state, String namespace) {
-    KvNodes.SESSIONS
-        .members(state, namespace)
-        .forEach(
-            (id, stored) -> {
-              if (inFlight.size() < IN_FLIGHT_MAX && !KvSession.isLive(state, namespace, stored)) {
-                invalidate(namespace, id, SessionInvalidation.Cause.of(state, stored));
-              }
-            });
+  /** Returns whether any session has ended. */
+  private boolean invalidateEnded(State state, String namespace) {
+    boolean ended = false;
+    for (var session : KvNodes.SESSIONS.members(state, namespace).entrySet()) {
+      if (!KvSession.isLive(state, namespace, session.getValue(), liveAtRevision)) {
+        ended = true;
+        if (inFlight.size() >= IN_FLIGHT_MAX) {
+          break;
+        }
+        invalidate(
+            namespace, session.getKey(), SessionInvalidation.Cause.of(state, session.getValue()));
+      }
+    }
+    return ended;
   }
 
   private void invalidate(String namespace, String id, SessionInvalidation.Cause cause) {

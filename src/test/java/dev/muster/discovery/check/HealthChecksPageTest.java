@@ -19,7 +19,7 @@ class HealthChecksPageTest {
             CheckLimits.INTERVAL_MILLIS_MAX / 1_000),
         row(
             "Timeout",
-            "%,d to %,d ms, at most the interval",
+            "%,d to %,d ms",
             CheckLimits.TIMEOUT_MILLIS_MIN,
             CheckLimits.TIMEOUT_MILLIS_MAX),
         row("Thresholds", "1 to %,d", CheckLimits.THRESHOLD_MAX),

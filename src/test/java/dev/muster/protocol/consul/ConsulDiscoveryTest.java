@@ -178,7 +178,6 @@ class ConsulDiscoveryTest {
       'Check':{'HTTP':'/'}                      | Interval
       'Check':{'TTL':'5'}                       | TTL
       'Check':{'TTL':'5s','Status':'fine'}      | Status
-      'Checks':[{'TTL':'5s'},{'TTL':'6s'}]      | only one
       'Meta':{'consul.node':'other'}            | Meta
       'Kind':'connect-proxy'                    | not supported
       'Port':70000                              | port

@@ -7,15 +7,17 @@ import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulQuery;
 import dev.muster.protocol.consul.ConsulRoutes;
 import dev.muster.protocol.consul.catalog.Documents;
-import dev.muster.protocol.consul.catalog.HealthCheck;
-import dev.muster.protocol.consul.catalog.InstanceIds;
-import dev.muster.protocol.consul.catalog.ServiceEntry;
 import dev.muster.protocol.consul.filter.FilterParser;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
 import dev.muster.service.Versioned;
+import dev.muster.service.agent.HealthCheck;
+import dev.muster.service.agent.InstanceIds;
+import dev.muster.service.agent.NodeView;
+import dev.muster.service.agent.ServiceEntry;
+import dev.muster.service.cluster.ReplicaStatus;
 import dev.muster.service.discovery.AgentService;
 import dev.muster.service.discovery.NamespaceView;
 import dev.muster.service.watch.Observation;
@@ -35,15 +37,17 @@ import org.jspecify.annotations.Nullable;
  */
 @Singleton
 class AgentReadRoutes implements ConsulRoutes {
-  /** The Consul release whose API is implemented. Clients select features by it. */
-  private static final String API_VERSION = "1.7.3";
+  /** Clients select features by this. It is the oldest release that Nomad accepts. */
+  private static final String API_VERSION = "1.8.0";
 
   private static final int MEMBER_ALIVE = 1;
 
   private final AgentService agents;
   private final Documents documents;
+  private final ReplicaStatus replica;
 
-  AgentReadRoutes(AgentService agents, Documents documents) {
+  AgentReadRoutes(AgentService agents, Documents documents, ReplicaStatus replica) {
+    this.replica = replica;
     this.agents = agents;
     this.documents = documents;
   }
@@ -52,6 +56,7 @@ class AgentReadRoutes implements ConsulRoutes {
   public void addTo(Routes routes) {
     routes
         .get("agent/self", Action.BROWSE, this::self)
+        .get("agent/members", Action.BROWSE, reading(this::members))
         .get("agent/services", Action.BROWSE, reading(this::services))
         .get("agent/checks", Action.BROWSE, reading(this::checks))
         .get("agent/service/{*id}", Action.BROWSE, this::service)
@@ -65,23 +70,54 @@ class AgentReadRoutes implements ConsulRoutes {
     ObjectNode config =
         json.putObject("Config")
             .put("Datacenter", documents.datacenter())
+            .put("PrimaryDatacenter", documents.datacenter())
             .put("NodeName", node)
             .put("NodeID", InstanceIds.uuid(node).toString())
             .put("Revision", "muster")
             .put("Server", false)
             .put("Version", API_VERSION);
     json.set("DebugConfig", config);
-    json.putObject("Member")
-        .put("Name", node)
-        .put("Addr", node)
-        .put("Port", 0)
-        .put("Status", MEMBER_ALIVE)
-        .putObject("Tags")
-        .put("dc", documents.datacenter())
-        .put("role", "node");
+    json.set("Member", member(node));
     json.putObject("Stats");
     json.putObject("Meta");
     return exchange.constant(ConsulJson.ok(json));
+  }
+
+  /** Lists the caller's host and the others that have registered a service. */
+  private HttpResult members(Exchange exchange, NamespaceView view) {
+    Stream<String> others =
+        view.services()
+            .flatMap(ServiceEntry::all)
+            .filter(ServiceEntry::hasAgent)
+            .map(ServiceEntry::node);
+    return ConsulJson.ok(
+        Stream.concat(Stream.of(NodeAgent.nodeOf(exchange)), others)
+            .distinct()
+            .sorted()
+            .map(this::member)
+            .toList());
+  }
+
+  /** There is no gossip, but clients require its protocol versions. */
+  private ObjectNode member(String node) {
+    ObjectNode json =
+        Documents.object()
+            .put("Name", node)
+            .put("Addr", node)
+            .put("Port", 0)
+            .put("Status", MEMBER_ALIVE)
+            .put("ProtocolMin", 1)
+            .put("ProtocolMax", 5)
+            .put("ProtocolCur", 2)
+            .put("DelegateMin", 2)
+            .put("DelegateMax", 5)
+            .put("DelegateCur", 4);
+    json.putObject("Tags")
+        .put("dc", documents.datacenter())
+        .put("role", "node")
+        .put("build", API_VERSION + ":muster")
+        .put("vsn", "2");
+    return json;
   }
 
   private HttpResult services(Exchange exchange, NamespaceView view) {
@@ -89,28 +125,30 @@ class AgentReadRoutes implements ConsulRoutes {
   }
 
   private HttpResult checks(Exchange exchange, NamespaceView view) {
-    Stream<ObjectNode> maintenance =
-        Stream.ofNullable(view.callerMaintenance())
-            .map(
-                reason ->
-                    documents.nodeCheck(
-                        NodeAgent.nodeOf(exchange), HealthCheck.nodeMaintenance(reason)));
+    String name = NodeAgent.nodeOf(exchange);
+    NodeView node = NodeView.of(view, name);
+    Stream<HealthCheck> nodeChecks =
+        Stream.concat(
+            Stream.ofNullable(view.callerMaintenance()).map(HealthCheck::nodeMaintenance),
+            node.nodeChecks());
     return filtered(
         exchange,
         "CheckID",
-        Stream.concat(maintenance, local(exchange, view, null).flatMap(documents::serviceChecks)));
+        Stream.concat(
+            nodeChecks.map(check -> documents.nodeCheck(name, check)),
+            node.services().stream().flatMap(documents::serviceChecks)));
   }
 
   /** Blocks on a hash of the definition instead of an index. */
   private Uni<HttpResult> service(Exchange exchange) {
-    Duration timeout = ConsulQuery.of(exchange).timeout();
+    Duration timeout = ConsulQuery.of(exchange, replica).timeout();
     Function<NamespaceView, Observation<ObjectNode>> observe =
         view ->
             Observation.of(view.version(), () -> hashedService(exchange, view))
                 .withFingerprint(() -> ConsulJson.encode(hashedService(exchange, view)))
                 .slowIf(view.isLarge());
     return agents
-        .browse(exchange.call(), exchange.namespace(), NodeAgent.LINEARIZABLE, observe)
+        .browse(exchange.call(), exchange.namespace(), ReadOptions.LINEARIZABLE, observe)
         .flatMap(
             first -> {
               if (!hashOf(first.get()).equals(exchange.parameter("hash", ""))) {
@@ -184,7 +222,7 @@ class AgentReadRoutes implements ConsulRoutes {
             .browse(
                 exchange.call(),
                 exchange.namespace(),
-                NodeAgent.LINEARIZABLE,
+                ReadOptions.LINEARIZABLE,
                 view ->
                     Observation.of(view.version(), () -> render.apply(exchange, view))
                         .slowIf(view.isLarge() || exchange.has("filter")))

@@ -9,10 +9,6 @@ import dev.muster.discovery.check.CheckLimits;
 import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulRoutes;
 import dev.muster.protocol.consul.GoBoolean;
-import dev.muster.protocol.consul.catalog.CheckLabel;
-import dev.muster.protocol.consul.catalog.Extras;
-import dev.muster.protocol.consul.catalog.HealthCheck;
-import dev.muster.protocol.consul.catalog.ServiceEntry;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
@@ -20,13 +16,18 @@ import dev.muster.service.Action;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.Errors;
 import dev.muster.service.ServiceException;
+import dev.muster.service.agent.CheckLabel;
+import dev.muster.service.agent.Extras;
+import dev.muster.service.agent.HealthCheck;
+import dev.muster.service.agent.ServiceEntry;
 import dev.muster.service.discovery.DrainService;
 import dev.muster.service.discovery.HostService;
-import dev.muster.service.discovery.RegistrationService;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -37,19 +38,16 @@ class AgentWriteRoutes implements ConsulRoutes {
   private static final String REPLACE_CHECKS = "replace-existing-checks";
 
   private final NodeAgent.Factory agents;
-  private final RegistrationService registrations;
+
   private final DrainService drains;
   private final HostService hosts;
 
   record CheckUpdate(@Nullable String status, @Nullable String output) {}
 
-  AgentWriteRoutes(
-      NodeAgent.Factory agents,
-      RegistrationService registrations,
-      DrainService drains,
-      HostService hosts) {
+  AgentWriteRoutes(NodeAgent.Factory agents, DrainService drains, HostService hosts) {
+
     this.agents = agents;
-    this.registrations = registrations;
+
     this.drains = drains;
     this.hosts = hosts;
   }
@@ -100,48 +98,56 @@ class AgentWriteRoutes implements ConsulRoutes {
             .filter(check -> !check.isBlank())
             .toList();
     Limits.atMost("instance.checks", checks.size(), CheckLimits.CHECKS_MAX, "checks");
-    boolean hasTtl = checks.stream().anyMatch(check -> check.ttlMillis() > 0);
-    return agents
-        .local(exchange)
+    Map<String, CheckDefinition> byId = new LinkedHashMap<>();
+    for (int i = 0; i < checks.size(); i++) {
+      byId.put(
+          or(checks.get(i).checkId(), CheckLabel.defaultId(service.serviceId(), i, checks.size())),
+          checks.get(i));
+    }
+    NodeAgent agent = agents.local(exchange);
+    return agent
         .register(
-            service,
-            NodeAgent.nodeOf(exchange),
-            editor -> {
-              editor.removeChecks(label -> replace || (hasTtl && label.hasTtl()));
-              for (int i = 0; i < checks.size(); i++) {
-                CheckDefinition check = checks.get(i);
-                editor.putCheck(
-                    or(
-                        check.checkId(),
-                        CheckLabel.defaultId(service.serviceId(), i, checks.size())),
-                    check);
-              }
-            });
+            service, NodeAgent.nodeOf(exchange), extras -> {}, new CheckBatch(byId, false, replace))
+        .call(agent::settle);
   }
 
   private Uni<?> deregister(Exchange exchange) {
+    String id = exchange.path("id");
     NodeAgent agent = agents.local(exchange);
-    return agent.service(exchange.path("id")).call(agent::deregister);
+    return agent
+        .view(id)
+        .call(
+            view ->
+                agent.deregister(
+                    view,
+                    view.service(id)
+                        .orElseThrow(
+                            () -> NodeAgent.unknown("service", id, NodeAgent.nodeOf(exchange)))))
+        .call(agent::settle);
   }
 
   private Uni<?> registerCheck(Exchange exchange, CheckDefinition check) {
-    String id = check.idOr(Fields.required("Name", check.name()));
+    CheckBatch batch = CheckBatch.of(check.idOr(Fields.required("Name", check.name())), check);
+    String serviceId = or(check.serviceId(), "");
     NodeAgent agent = agents.local(exchange);
-    return agent
-        .service(check.requireServiceId(""))
-        .call(entry -> agent.update(entry, editor -> editor.putCheck(id, check)));
+    Uni<Void> written =
+        serviceId.isEmpty()
+            ? agent.putNodeChecks(batch)
+            : agent.service(serviceId).chain(service -> agent.putChecks(service, batch));
+    return written.call(agent::settle);
   }
 
   private Uni<?> deregisterCheck(Exchange exchange) {
     String id = exchange.path("id");
     NodeAgent agent = agents.local(exchange);
     return agent
-        .ownerOf(id)
+        .holderOf(id)
         .call(
-            entry ->
-                id.equals(HealthCheck.SERVICE_MAINTENANCE + entry.id())
-                    ? setMaintenance(exchange, entry, "")
-                    : agent.update(entry, editor -> editor.removeCheck(id)));
+            holder ->
+                id.equals(HealthCheck.SERVICE_MAINTENANCE + holder.id())
+                    ? setMaintenance(exchange, holder, "")
+                    : agent.removeCheck(holder, id))
+        .call(agent::settle);
   }
 
   private Uni<?> updateCheck(Exchange exchange) {
@@ -154,9 +160,9 @@ class AgentWriteRoutes implements ConsulRoutes {
 
   private Uni<?> heartbeat(Exchange exchange, LeaseReports.Told report) {
     String id = exchange.path("id");
-    return agents
-        .local(exchange)
-        .ownerOf(id)
+    NodeAgent agent = agents.local(exchange);
+    return agent
+        .holderOf(id)
         .call(
             entry -> {
               HealthCheck check = entry.check(id).orElseThrow();
@@ -168,7 +174,9 @@ class AgentWriteRoutes implements ConsulRoutes {
               // If this node lags behind a failure, the next heartbeat corrects it.
               boolean routine =
                   report.health() == Health.PASSING && check.status() == Health.PASSING;
-              return registrations.renew(exchange.call(), entry.key(), routine ? null : report);
+              return routine
+                  ? agent.renew(entry, null)
+                  : agent.renew(entry, report).call(agent::settle);
             });
   }
 

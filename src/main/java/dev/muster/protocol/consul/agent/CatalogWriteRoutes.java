@@ -3,27 +3,35 @@ package dev.muster.protocol.consul.agent;
 import static dev.muster.protocol.consul.agent.Fields.or;
 
 import dev.muster.core.Limits;
-import dev.muster.discovery.check.CheckLimits;
 import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulRoutes;
-import dev.muster.protocol.consul.catalog.Extras;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
-import dev.muster.service.ServiceException;
+import dev.muster.service.agent.Extras;
+import dev.muster.service.agent.NodeRecords;
+import dev.muster.service.agent.NodeView;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Registers and deregisters services on any named node, typically external ones. */
+/**
+ * Registers and deregisters named nodes, typically external ones, with their services and checks.
+ */
 @Singleton
 class CatalogWriteRoutes implements ConsulRoutes {
   private final NodeAgent.Factory agents;
 
   record Register(
+      @Nullable String id,
+      boolean skipNodeUpdate,
       @Nullable String node,
       @Nullable String address,
       @Nullable Map<String, String> nodeMeta,
@@ -58,45 +66,92 @@ class CatalogWriteRoutes implements ConsulRoutes {
 
   private Uni<?> register(Exchange exchange, Register body) {
     NodeAgent agent = agents.named(exchange, Fields.required("Node", body.node));
-    List<CheckDefinition> checks = CheckDefinition.all(body.check, body.checks);
-    Limits.atMost("instance.checks", checks.size(), CheckLimits.CHECKS_MAX, "checks");
+    String serviceId = body.service == null ? "" : body.service.serviceId();
+    boolean touchesOthers =
+        serviceId.isEmpty() || !List.of("", serviceId).containsAll(byService(body, "").keySet());
+    return agent
+        .view(touchesOthers ? null : serviceId)
+        .call(view -> register(agent, view, body))
+        .call(agent::settle);
+  }
+
+  private static Uni<Void> register(NodeAgent agent, NodeView view, Register body) {
     ServiceDefinition service = body.service;
-    if (service == null && checks.isEmpty()) {
-      throw ServiceException.invalidField(
-          "Service", "is required, because a node exists only while it has services");
+    Optional<String> known = view.address().filter(any -> body.skipNodeUpdate);
+    String address = known.orElseGet(() -> Fields.required("Address", body.address));
+    Consumer<Extras> describeNode =
+        extras -> {
+          extras.put(Extras.Key.NODE_ADDRESS, address);
+          extras.put(Extras.Key.NODE_ID, or(body.id, ""));
+          extras.putJson(Extras.Key.NODE_META, Fields.map(body.nodeMeta), Map.of());
+        };
+    // A caller that cannot store nodes can still register a service, which then describes its node.
+    boolean storesNode = view.extended() && agent.mayRegisterNodes();
+    String serviceId = service == null ? "" : service.serviceId();
+    Map<String, Map<String, CheckDefinition>> checks = byService(body, storesNode ? "" : serviceId);
+    for (String owner : checks.keySet()) {
+      if (!owner.isEmpty() && !owner.equals(serviceId) && view.service(owner).isEmpty()) {
+        throw NodeAgent.unknown("service", owner, or(body.node, ""));
+      }
     }
-    String id = service == null ? checks.get(0).requireServiceId("") : service.serviceId();
-    if (!checks.stream().allMatch(check -> check.requireServiceId(id).equals(id))) {
-      throw ServiceException.invalidField("Checks", "must all belong to service '" + id + "'");
+
+    Uni<Void> done = Uni.createFrom().voidItem();
+    if (known.isEmpty() && (storesNode || (service == null && checks.isEmpty()))) {
+      done = done.chain(() -> agent.putNode(view, address, describeNode));
     }
-    Consumer<RegistrationEditor> putChecks = editor -> checks.forEach(editor::putCatalogCheck);
-    if (service == null) {
-      return agent.service(id).call(entry -> agent.update(entry, putChecks));
+    if (service != null) {
+      var own =
+          new CheckBatch(
+              Objects.requireNonNullElse(checks.remove(serviceId), Map.of()), true, false);
+      done = done.chain(() -> agent.register(service, address, describeNode, own));
     }
-    String address = Fields.required("Address", body.address);
-    return agent.register(
-        service,
-        address,
-        putChecks.andThen(
-            editor -> {
-              editor.extras().put(Extras.Key.NODE_ADDRESS, address);
-              editor.extras().putJson(Extras.Key.NODE_META, Fields.map(body.nodeMeta), Map.of());
-            }));
+    for (var others : checks.entrySet()) {
+      var batch = new CheckBatch(others.getValue(), true, false);
+      done =
+          done.chain(
+              () ->
+                  others.getKey().isEmpty()
+                      ? agent.putNodeChecks(batch)
+                      : agent.putChecks(view.service(others.getKey()).orElseThrow(), batch));
+    }
+    return done;
+  }
+
+  /** Validates the checks and groups them by service ID, which is empty for the node. */
+  private static Map<String, Map<String, CheckDefinition>> byService(
+      Register body, String otherwise) {
+    List<CheckDefinition> all = CheckDefinition.all(body.check, body.checks);
+    Limits.atMost("node.checks", all.size(), NodeRecords.PER_NODE_MAX, "checks");
+    Map<String, Map<String, CheckDefinition>> checks = new TreeMap<>();
+    for (CheckDefinition check : all) {
+      check.initialStatus(); // Fails before anything is written.
+      checks
+          .computeIfAbsent(or(check.serviceId(), otherwise), owner -> new LinkedHashMap<>())
+          .put(Fields.required("CheckID", check.idOr(or(check.name(), ""))), check);
+    }
+    return checks;
   }
 
   /** Removes a service, or else a check, or else the whole node. */
   private Uni<?> deregister(Exchange exchange, Deregister body) {
     NodeAgent agent = agents.named(exchange, Fields.required("Node", body.node));
-    String serviceId = Fields.isSet(body.serviceId) ? body.serviceId : null;
+    String serviceId = or(body.serviceId, "");
     String checkId = or(body.checkId, "");
     return agent
-        .list(serviceId)
+        .view(serviceId.isEmpty() ? null : serviceId)
         .call(
-            entries ->
-                serviceId != null || checkId.isEmpty()
-                    ? NodeAgent.inSequence(entries, agent::deregister)
-                    : NodeAgent.inSequence(
-                        entries.stream().filter(entry -> entry.check(checkId).isPresent()).toList(),
-                        entry -> agent.update(entry, editor -> editor.removeCheck(checkId))));
+            view -> {
+              if (!serviceId.isEmpty()) {
+                return NodeAgent.inSequence(
+                    view.service(serviceId).stream().toList(),
+                    service -> agent.deregister(view, service));
+              }
+              return checkId.isEmpty()
+                  ? agent.deregisterNode(view)
+                  : NodeAgent.inSequence(
+                      view.holdersOf(checkId).toList(),
+                      holder -> agent.removeCheck(holder, checkId));
+            })
+        .call(agent::settle);
   }
 }

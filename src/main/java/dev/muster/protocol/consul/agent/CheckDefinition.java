@@ -87,15 +87,6 @@ record CheckDefinition(
     return or(checkId, or(id, otherwise));
   }
 
-  String requireServiceId(String otherwise) {
-    String owner = or(serviceId, otherwise);
-    if (owner.isEmpty()) {
-      throw ServiceException.invalidField(
-          "ServiceID", "is required, because node checks are not supported");
-    }
-    return owner;
-  }
-
   Health initialStatus() {
     return Fields.status(or(status, Health.CRITICAL.text()));
   }
@@ -116,19 +107,20 @@ record CheckDefinition(
           "Check",
           "must have exactly one of TTL, HTTP, TCP and GRPC. Other types are not supported");
     }
-    if (Fields.isSet(body)) {
-      throw ServiceException.invalidField("Body", "is not supported in HTTP checks");
-    }
   }
 
-  /** Converts an HTTP, TCP or gRPC check of the instance at an address. */
-  CheckSpec toSpec(String specId, String address) {
+  /**
+   * Converts an HTTP, TCP or gRPC check of the instance at an address.
+   *
+   * @param extended whether every member accepts a timeout above the interval
+   */
+  CheckSpec toSpec(String specId, String address, boolean extended) {
     Matcher target = TARGET.matcher(or(http, or(tcp, or(grpc, ""))));
     if (!target.matches()) {
       throw ServiceException.invalidField(
           "Check", "must target an http or https URL, a path, or host:port");
     }
-    CheckTerms terms = terms(specId, port(target, address));
+    CheckTerms terms = terms(specId, port(target, address), extended);
     String path = or(target.group("path"), "/");
     if (Fields.isSet(tcp)) {
       return new CheckSpec.Tcp(terms);
@@ -143,7 +135,8 @@ record CheckDefinition(
         headers(target.group("user")),
         StatusRanges.SUCCESS,
         null,
-        isHttps(target) ? tls() : null);
+        isHttps(target) ? tls() : null,
+        Fields.isSet(body) ? body : null);
   }
 
   private static boolean isHttps(Matcher target) {
@@ -164,7 +157,7 @@ record CheckDefinition(
         : new TargetPort.Remote(host, port);
   }
 
-  private CheckTerms terms(String specId, TargetPort port) {
+  private CheckTerms terms(String specId, TargetPort port, boolean extended) {
     long intervalMillis = (Fields.millis("Interval", interval) + 999) / 1_000 * 1_000;
     if (intervalMillis == 0) {
       throw ServiceException.invalidField("Interval", "is required in HTTP, TCP and GRPC checks");
@@ -178,7 +171,9 @@ record CheckDefinition(
         specId,
         port,
         intervalMillis,
-        Math.min(timeoutMillis, Math.min(intervalMillis, CheckLimits.TIMEOUT_MILLIS_MAX)),
+        Math.min(
+            extended ? timeoutMillis : Math.min(timeoutMillis, intervalMillis),
+            CheckLimits.TIMEOUT_MILLIS_MAX),
         Math.max(1, successBeforePassing),
         Math.max(1, failuresBeforeCritical),
         initialStatus(),

@@ -1,35 +1,48 @@
 package dev.muster.protocol.consul.agent;
 
+import dev.muster.core.Limits;
+import dev.muster.discovery.AgentOptions;
+import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.Instance;
 import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.LeaseReports;
 import dev.muster.discovery.Presence;
 import dev.muster.discovery.Registration;
+import dev.muster.discovery.Safeguards;
 import dev.muster.protocol.consul.ConsulConfig;
-import dev.muster.protocol.consul.catalog.InstanceIds;
-import dev.muster.protocol.consul.catalog.ServiceEntry;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.Call;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
+import dev.muster.service.agent.Extras;
+import dev.muster.service.agent.InstanceIds;
+import dev.muster.service.agent.NodeRecords;
+import dev.muster.service.agent.NodeView;
+import dev.muster.service.agent.ServiceEntry;
 import dev.muster.service.discovery.AgentService;
 import dev.muster.service.discovery.NamespaceView;
-import dev.muster.service.discovery.RegistrationService;
+import dev.muster.service.kv.KvSessionService;
 import dev.muster.service.watch.ReadOptions;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
-import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds and changes the registrations of one node on behalf of one request. */
+/**
+ * Finds and changes the registrations of one node on behalf of one request. A check is stored in
+ * its service's instance if it fits there, and otherwise as one of the {@link NodeRecords}.
+ */
 final class NodeAgent {
-  static final ReadOptions LINEARIZABLE = new ReadOptions(true, 0, List.of(), Duration.ZERO);
   private static final String DEFAULT_CHECK_PREFIX = "service:";
 
   private final Factory services;
@@ -38,7 +51,7 @@ final class NodeAgent {
   private final String node;
 
   @Singleton
-  record Factory(AgentService agents, RegistrationService registrations, ConsulConfig config) {
+  record Factory(AgentService agents, KvSessionService sessions, ConsulConfig config) {
     /** Returns the agent of the client's own host. */
     NodeAgent local(Exchange exchange) {
       return named(exchange, nodeOf(exchange));
@@ -66,89 +79,344 @@ final class NodeAgent {
         ErrorCode.UNKNOWN_INSTANCE, "Unknown " + kind + " ID \"" + id + "\" on node " + node + ".");
   }
 
-  /** Returns the node's services, or only the one with an ID. */
-  Uni<List<ServiceEntry>> list(@Nullable String id) {
-    return locate(LINEARIZABLE, view -> ServiceEntry.registeredOn(view, node, id).toList());
+  /** Reads the node with one service, or with all if the ID is null. */
+  Uni<NodeView> view(@Nullable String serviceId) {
+    return locate(ReadOptions.LINEARIZABLE, view -> NodeView.of(view, node, serviceId));
+  }
+
+  /** Reads this server's replica, which is up to date after a write through it. */
+  private Uni<NodeView> localView(@Nullable String serviceId) {
+    return locate(ReadOptions.LOCAL, view -> NodeView.of(view, node, serviceId));
   }
 
   Uni<ServiceEntry> service(String id) {
-    return list(id)
-        .map(found -> found.stream().findFirst().orElseThrow(() -> unknown("service", id, node)));
+    return view(id).map(view -> view.service(id).orElseThrow(() -> unknown("service", id, node)));
   }
 
-  /** Finds the service that has a check. Heartbeats call this, so it reads locally first. */
-  Uni<ServiceEntry> ownerOf(String checkId) {
-    String likelyOwner =
+  /**
+   * Finds the instance or record that stores a check. Heartbeats call this, so it reads locally
+   * first.
+   */
+  Uni<ServiceEntry> holderOf(String checkId) {
+    String likelyService =
         checkId.substring(
             checkId.startsWith(DEFAULT_CHECK_PREFIX) ? DEFAULT_CHECK_PREFIX.length() : 0);
-    Predicate<ServiceEntry> owns = entry -> entry.check(checkId).isPresent();
     Function<NamespaceView, Optional<ServiceEntry>> search =
         view ->
-            ServiceEntry.registeredOn(view, node, likelyOwner)
-                .filter(owns)
+            ServiceEntry.registeredOn(view, node, likelyService)
+                .filter(entry -> entry.holds(checkId))
                 .findFirst()
-                .or(() -> ServiceEntry.registeredOn(view, node, null).filter(owns).findFirst());
+                .or(() -> NodeView.of(view, node).holdersOf(checkId).findFirst());
     return locate(ReadOptions.LOCAL, search)
         .flatMap(
             found ->
-                found.isPresent() ? Uni.createFrom().item(found) : locate(LINEARIZABLE, search))
+                found.isPresent()
+                    ? Uni.createFrom().item(found)
+                    : locate(ReadOptions.LINEARIZABLE, search))
         .map(found -> found.orElseThrow(() -> unknown("check", checkId, node)));
   }
 
-  /** Registers a service. It replaces one with the same ID, even under another name. */
+  boolean mayRegisterNodes() {
+    return services.agents.mayRegisterNodes(call, namespace);
+  }
+
+  /**
+   * Registers a service. It replaces one with the same ID, even under another name.
+   *
+   * @param describeNode stores the node's fields, if it has no agent
+   */
   Uni<Void> register(
-      ServiceDefinition service, String nodeAddress, Consumer<RegistrationEditor> edit) {
+      ServiceDefinition service,
+      String nodeAddress,
+      Consumer<Extras> describeNode,
+      CheckBatch checks) {
     String id = service.serviceId();
     var key = new InstanceKey(namespace, service.serviceName(), InstanceIds.of(node, id));
     Instance instance = service.toInstance(node, nodeAddress);
+    return write(
+            key,
+            id,
+            new Registration(instance, new Presence.Persistent()),
+            editor -> {
+              editor.define(instance, nodeAddress);
+              describeNode.accept(editor.extras());
+            },
+            checks)
+        .chain(() -> localView(id))
+        .chain(
+            view ->
+                inSequence(
+                    view.services().stream().filter(other -> !other.key().equals(key)).toList(),
+                    renamed -> deregister(view, renamed)));
+  }
+
+  Uni<Void> putChecks(ServiceEntry service, CheckBatch checks) {
+    return write(service.key(), service.id(), null, editor -> {}, checks);
+  }
+
+  Uni<Void> update(ServiceEntry service, Consumer<RegistrationEditor> edit) {
+    return write(service.key(), service.id(), null, edit, new CheckBatch(Map.of(), false, false));
+  }
+
+  /**
+   * Writes an instance, and then the records of the checks that do not fit into it.
+   *
+   * @param initial the registration to start from if there is none, or null to fail
+   */
+  private Uni<Void> write(
+      InstanceKey key,
+      String id,
+      @Nullable Registration initial,
+      Consumer<RegistrationEditor> edit,
+      CheckBatch checks) {
+    Map<String, CheckDefinition> standalone = new ConcurrentSkipListMap<>();
+    Map<String, InstanceKey> added = new ConcurrentSkipListMap<>();
+    return localView(id)
+        .chain(
+            before ->
+                services.agents.upsert(
+                    call,
+                    key,
+                    current -> {
+                      Registration base = current == null ? initial : current;
+                      if (base == null) {
+                        throw unknown("service", id, node);
+                      }
+                      var editor =
+                          new RegistrationEditor(key.service(), id, base, before.extended());
+                      edit.accept(editor);
+                      standalone.clear();
+                      standalone.putAll(place(checks, editor, before));
+                      for (String check : checks.byId().keySet()) {
+                        // Searching the node is slow, and a generated ID belongs to no other
+                        // service.
+                        if (before.holdersOf(check).allMatch(ServiceEntry::belongsToNode)
+                            && !check.startsWith(DEFAULT_CHECK_PREFIX + id)) {
+                          added.put(check, standalone.containsKey(check) ? checkKey(check) : key);
+                        }
+                      }
+                      return editor.build().with(services.config.safeguards());
+                    }))
+        .chain(
+            written ->
+                localView(id)
+                    .chain(
+                        view ->
+                            replaceRecords(
+                                view,
+                                key,
+                                written.created(),
+                                new CheckBatch(standalone, checks.catalog(), checks.replace()))))
+        .chain(() -> removeDuplicates(added));
+  }
+
+  /**
+   * Stores an instance's standalone checks. A new one must not inherit those of one that expired.
+   */
+  private Uni<Void> replaceRecords(
+      NodeView view, InstanceKey key, boolean created, CheckBatch checks) {
+    ServiceEntry owner =
+        view.services().stream().filter(each -> each.key().equals(key)).findFirst().orElse(null);
+    if (owner == null) {
+      return Uni.createFrom().voidItem(); // Deregistered concurrently.
+    }
+    List<ServiceEntry> obsolete =
+        view.records().stream()
+            .filter(record -> record.belongsTo(owner))
+            .filter(
+                record ->
+                    created
+                        || (checks.replace()
+                            && checks.byId().keySet().stream().noneMatch(record::holds)))
+            .toList();
+    return inSequence(obsolete, this::remove).chain(() -> putRecords(view, owner, checks));
+  }
+
+  /** Puts the checks that fit into an instance, and returns the others. */
+  private static Map<String, CheckDefinition> place(
+      CheckBatch checks, RegistrationEditor editor, NodeView node) {
+    editor.removeChecks(label -> checks.replace());
+    Map<String, CheckDefinition> standalone = new TreeMap<>();
+    checks
+        .byId()
+        .forEach(
+            (id, check) -> {
+              // A check keeps its status only if it stays where it is.
+              boolean hasRecord = node.holdersOf(id).anyMatch(ServiceEntry::isRecord);
+              if (hasRecord || (node.extended() && !editor.fits(id, check, checks.catalog()))) {
+                editor.expectStandalone(id, check, checks.catalog());
+                standalone.put(id, check);
+              } else {
+                checks.put(editor, id, check);
+              }
+            });
+    return standalone;
+  }
+
+  Uni<Void> putNodeChecks(CheckBatch checks) {
+    return localView(null)
+        .chain(view -> putRecords(view, null, checks))
+        .chain(
+            () ->
+                removeDuplicates(
+                    checks.byId().keySet().stream()
+                        .collect(Collectors.toMap(id -> id, this::checkKey))));
+  }
+
+  /** Stores standalone checks of a service, or of the node if the owner is null. */
+  private Uni<Void> putRecords(NodeView view, @Nullable ServiceEntry owner, CheckBatch checks) {
+    String nodeAddress = view.address().orElse(node);
+    String target = owner == null ? nodeAddress : Fields.or(owner.address(), nodeAddress);
+    return inSequence(
+        List.copyOf(checks.byId().entrySet()),
+        check ->
+            putRecord(
+                view,
+                NodeRecords.checkId(check.getKey()),
+                target,
+                editor -> {
+                  editor
+                      .extras()
+                      .put(Extras.Key.OWNER, owner == null ? "" : NodeRecords.owner(owner.key()));
+                  editor.extras().put(Extras.Key.NODE_ADDRESS, checks.catalog() ? nodeAddress : "");
+                  checks.put(editor, check.getKey(), check.getValue());
+                }));
+  }
+
+  /** Stores the record of a node that has no agent, and moves its services to its address. */
+  Uni<Void> putNode(NodeView view, String address, Consumer<Extras> describeNode) {
+    Uni<Void> stored =
+        putRecord(
+            view, NodeRecords.NODE_ID, address, editor -> describeNode.accept(editor.extras()));
+    if (view.records().stream()
+        .anyMatch(
+            record ->
+                record.id().equals(NodeRecords.NODE_ID) && record.nodeAddress().equals(address))) {
+      return stored;
+    }
+    return stored
+        .chain(() -> localView(null))
+        .chain(
+            all ->
+                inSequence(
+                    all.services().stream()
+                        .filter(
+                            service ->
+                                !service
+                                    .extras()
+                                    .text(Extras.Key.NODE_ADDRESS, address)
+                                    .equals(address))
+                        .toList(),
+                    moved -> update(moved, editor -> editor.moveNode(address))));
+  }
+
+  private Uni<Void> putRecord(
+      NodeView view, String id, String address, Consumer<RegistrationEditor> edit) {
+    if (!view.extended()) {
+      throw new ServiceException(
+          ErrorCode.BAD_REQUEST,
+          "Node checks and nodes without services need all members of the cluster to be upgraded.");
+    }
+    Extras extras = new Extras(Map.of());
+    extras.put(Extras.Key.NODE, node);
+    extras.put(Extras.Key.ID, id);
+    var instance =
+        new Instance(
+            address,
+            ServiceDefinition.PORT_PLACEHOLDER,
+            List.of(),
+            DiscoveryLimits.WEIGHT_DEFAULT,
+            null,
+            null,
+            null,
+            Collections.emptySortedSet(),
+            extras.metadata());
     return services
         .agents
-        .upsert(
+        .upsertRecord(
             call,
-            key,
+            NodeRecords.key(namespace, node, id),
             current -> {
+              if (current == null) {
+                Limits.atMost(
+                    "node.checks", view.recordCount() + 1L, NodeRecords.PER_NODE_MAX, "checks");
+              }
               var editor =
                   new RegistrationEditor(
-                      key.service(),
+                      AgentOptions.NODES_SERVICE,
                       id,
                       current == null
                           ? new Registration(instance, new Presence.Persistent())
-                          : current);
-              editor.define(instance, nodeAddress);
+                          : current,
+                      true);
+              editor.define(instance, address);
               edit.accept(editor);
-              return editor.build().with(services.config.safeguards());
-            })
-        // The write has been applied locally, so a local read is up to date.
-        .chain(
-            () ->
-                locate(
-                    ReadOptions.LOCAL,
-                    view ->
-                        ServiceEntry.registeredOn(view, node, id)
-                            .filter(other -> !other.key().equals(key))
-                            .toList()))
-        .chain(renamed -> inSequence(renamed, this::deregister));
-  }
-
-  Uni<Void> update(ServiceEntry entry, Consumer<RegistrationEditor> edit) {
-    return services
-        .agents
-        .upsert(
-            call,
-            entry.key(),
-            current -> {
-              if (current == null) {
-                throw unknown("service", entry.id(), node);
-              }
-              var editor = new RegistrationEditor(entry.name(), entry.id(), current);
-              edit.accept(editor);
-              return editor.build().with(services.config.safeguards());
+              return editor.build().with(new Safeguards(services.config.flapDamping(), false));
             })
         .replaceWithVoid();
   }
 
-  Uni<Void> deregister(ServiceEntry entry) {
-    return services.registrations.deregister(call, entry.key(), null).replaceWithVoid();
+  /** A check ID is unique on its node, so registering it takes it from its previous owner. */
+  private Uni<Void> removeDuplicates(Map<String, InstanceKey> newHolders) {
+    return inSequence(
+        List.copyOf(newHolders.entrySet()),
+        check ->
+            locate(
+                    ReadOptions.LOCAL,
+                    view ->
+                        NodeView.of(view, node)
+                            .holdersOf(check.getKey())
+                            .filter(other -> !other.key().equals(check.getValue()))
+                            .toList())
+                .chain(others -> inSequence(others, other -> removeCheck(other, check.getKey()))));
+  }
+
+  private InstanceKey checkKey(String check) {
+    return NodeRecords.key(namespace, node, NodeRecords.checkId(check));
+  }
+
+  Uni<Void> removeCheck(ServiceEntry holder, String id) {
+    return holder.isRecord() ? remove(holder) : update(holder, editor -> editor.removeCheck(id));
+  }
+
+  Uni<Void> renew(ServiceEntry holder, LeaseReports.@Nullable Told report) {
+    return services.agents.renew(call, holder, report).replaceWithVoid();
+  }
+
+  /** Removes a service and its standalone checks. */
+  Uni<Void> deregister(NodeView view, ServiceEntry service) {
+    return remove(service)
+        .chain(
+            () ->
+                inSequence(
+                    view.records().stream().filter(record -> record.belongsTo(service)).toList(),
+                    this::remove));
+  }
+
+  /** Removes the node with its sessions, services and checks. */
+  Uni<Void> deregisterNode(NodeView view) {
+    return services
+        .sessions
+        .destroyAllOn(call, namespace, node)
+        .chain(() -> inSequence(view.services(), this::remove))
+        .chain(() -> inSequence(view.records(), this::remove));
+  }
+
+  private Uni<Void> remove(ServiceEntry entry) {
+    return services.agents.remove(call, entry).replaceWithVoid();
+  }
+
+  /**
+   * Applies what follows from a write to the node's instances and sessions, before the client gets
+   * its response. A failure is ignored, because the leader does the same.
+   */
+  Uni<Void> settle() {
+    return services
+        .sessions
+        .endFailedOn(namespace, node)
+        .chain(() -> services.agents.applyNodeChecks(namespace, node))
+        .onFailure()
+        .recoverWithNull();
   }
 
   static <T> Uni<Void> inSequence(List<T> items, Function<T, Uni<Void>> action) {

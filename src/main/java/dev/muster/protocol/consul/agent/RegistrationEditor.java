@@ -10,16 +10,20 @@ import dev.muster.discovery.InstanceStatus;
 import dev.muster.discovery.Presence;
 import dev.muster.discovery.Registration;
 import dev.muster.discovery.check.CheckSpec;
-import dev.muster.protocol.consul.catalog.CheckLabel;
-import dev.muster.protocol.consul.catalog.Extras;
-import dev.muster.protocol.consul.catalog.InstanceIds;
 import dev.muster.service.ServiceException;
+import dev.muster.service.agent.CheckLabel;
+import dev.muster.service.agent.Extras;
+import dev.muster.service.agent.InstanceIds;
+import dev.muster.service.agent.NodeRecords;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Edits a registration in Consul's terms. A TTL check is the instance's lease, and an instance
@@ -28,6 +32,8 @@ import java.util.function.Predicate;
 final class RegistrationEditor {
   private final String service;
   private final String serviceId;
+  private final boolean extended;
+  private final Set<String> storedTtlChecks;
   private final SortedMap<String, CheckLabel> labels = new TreeMap<>();
 
   // By status component
@@ -40,7 +46,13 @@ final class RegistrationEditor {
   private Presence presence;
   private Health initialTtlStatus = Health.CRITICAL;
 
-  RegistrationEditor(String service, String serviceId, Registration current) {
+  /**
+   * Starts from a registration.
+   *
+   * @param extended whether every member can store records and extended checks
+   */
+  RegistrationEditor(String service, String serviceId, Registration current, boolean extended) {
+    this.extended = extended;
     this.service = service;
     this.serviceId = serviceId;
     this.instance = current.instance();
@@ -53,6 +65,11 @@ final class RegistrationEditor {
     }
     current.checks().forEach(spec -> specs.put(InstanceStatus.CHECK + spec.id(), spec));
     CheckLabel.read(extras, defaultLabels()).forEach(label -> labels.put(label.id(), label));
+    storedTtlChecks =
+        labels.values().stream()
+            .filter(CheckLabel::hasTtl)
+            .map(CheckLabel::id)
+            .collect(Collectors.toSet());
   }
 
   Extras extras() {
@@ -68,6 +85,37 @@ final class RegistrationEditor {
     extras.put(Extras.Key.MAINTENANCE, maintenance);
   }
 
+  /** Moves a service that was registered through the catalog along with its node. */
+  void moveNode(String address) {
+    host = address;
+    extras.put(Extras.Key.NODE_ADDRESS, address);
+  }
+
+  /**
+   * Returns whether the instance can store a check. It has one reported status, which belongs
+   * either to one TTL check or to its catalog checks, and must not pass from one check to another.
+   */
+  boolean fits(String id, CheckDefinition check, boolean catalog) {
+    Stream<CheckLabel> others = labels.values().stream().filter(label -> !label.id().equals(id));
+    if (catalog) {
+      return others.noneMatch(CheckLabel::hasTtl);
+    }
+    return check.ttlMillis() == 0
+        || (storedTtlChecks.stream().allMatch(id::equals)
+            && others.noneMatch(label -> label.hasTtl() || label.component().isEmpty()));
+  }
+
+  /** Prepares for a check that is stored in a record, but can still remove this instance. */
+  void expectStandalone(String id, CheckDefinition check, boolean catalog) {
+    removeCheck(id);
+    if (!catalog) {
+      check.requireSupported();
+      if (check.deregisterMillis() > 0) {
+        removeAfterMillis.put(NodeRecords.component(id), check.deregisterMillis());
+      }
+    }
+  }
+
   /** Adds or replaces a check that Muster runs. */
   void putCheck(String id, CheckDefinition check) {
     check.requireSupported();
@@ -77,18 +125,20 @@ final class RegistrationEditor {
       component = InstanceStatus.HEARTBEAT;
       lease(check);
     } else {
-      CheckSpec spec = check.toSpec("consul-" + InstanceIds.hash(id), instance.address());
+      CheckSpec spec = check.toSpec("consul-" + InstanceIds.hash(id), instance.address(), extended);
       component = InstanceStatus.CHECK + spec.id();
       specs.put(component, spec);
     }
-    if (check.deregisterMillis() > 0) {
+    if (check.deregisterMillis() > 0 && !service.equals(AgentOptions.NODES_SERVICE)) {
       removeAfterMillis.put(component, check.deregisterMillis());
     }
     labels.put(
         id,
         new CheckLabel(
             id,
-            or(check.name(), CheckLabel.defaultName(service)),
+            or(
+                check.name(),
+                CheckLabel.defaultName(extras.text(Extras.Key.OWNER, service).split("/", 2)[0])),
             or(check.notes(), ""),
             component,
             "",
@@ -97,7 +147,8 @@ final class RegistrationEditor {
 
   private void lease(CheckDefinition check) {
     if (isLeased()) {
-      throw ServiceException.invalidField("TTL", "is supported in only one check of a service");
+      throw ServiceException.invalidField(
+          "TTL", "is supported in only one check of a service until all members are upgraded");
     }
     long graceMillis =
         check.deregisterMillis() == 0
@@ -110,8 +161,7 @@ final class RegistrationEditor {
   }
 
   /** Adds or replaces a check whose status changes only when it is registered again. */
-  void putCatalogCheck(CheckDefinition check) {
-    String id = Fields.required("CheckID", check.idOr(or(check.name(), "")));
+  void putCatalogCheck(String id, CheckDefinition check) {
     removeCheck(id);
     labels.put(
         id,
@@ -125,6 +175,7 @@ final class RegistrationEditor {
   }
 
   void removeCheck(String id) {
+    removeAfterMillis.remove(NodeRecords.component(id));
     removeChecks(label -> label.id().equals(id));
   }
 
@@ -153,7 +204,7 @@ final class RegistrationEditor {
     extras.putJson(Extras.Key.CHECKS, List.copyOf(labels.values()), defaultLabels());
     return new Registration(
         new Instance(
-            instance.address(),
+            extras.has(Extras.Key.NO_ADDRESS) ? host : instance.address(),
             instance.port(),
             instance.ports(),
             instance.weight(),

@@ -3,12 +3,13 @@ package dev.muster.protocol.consul.agent;
 import static dev.muster.protocol.consul.agent.Fields.or;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import dev.muster.discovery.AgentOptions;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.Instance;
-import dev.muster.protocol.consul.catalog.Extras;
-import dev.muster.protocol.consul.catalog.InstanceIds;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.ServiceException;
+import dev.muster.service.agent.Extras;
+import dev.muster.service.agent.InstanceIds;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,9 @@ record ServiceDefinition(
     @Nullable Connect connect,
     @Nullable CheckDefinition check,
     @Nullable List<CheckDefinition> checks) {
+  /** Every release accepts this port. */
+  static final int PORT_PLACEHOLDER = 1;
+
   record Weights(int passing, int warning) {}
 
   record TaggedAddress(@Nullable String address, int port) {}
@@ -56,6 +60,9 @@ record ServiceDefinition(
         || (connect != null && connect.sidecarService != null)) {
       throw new ServiceException(
           ErrorCode.BAD_REQUEST, "Service mesh proxies and gateways are not supported.");
+    }
+    if (serviceName().equals(AgentOptions.NODES_SERVICE)) {
+      throw ServiceException.invalidField("Name", "is reserved");
     }
     SortedMap<String, String> userMeta = Fields.map(meta);
     if (userMeta.keySet().stream().anyMatch(key -> key.startsWith(Extras.PREFIX))) {
@@ -88,7 +95,7 @@ record ServiceDefinition(
     String version = userMeta.getOrDefault("version", "");
     return new Instance(
         or(address, nodeAddress),
-        port == 0 ? DiscoveryLimits.PORT_MIN : port,
+        port == 0 ? PORT_PLACEHOLDER : port,
         List.of(),
         effective.passing,
         place(userMeta.get("zone")),

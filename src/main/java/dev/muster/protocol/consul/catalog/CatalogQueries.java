@@ -1,13 +1,14 @@
 package dev.muster.protocol.consul.catalog;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulQuery;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.ResponseCache;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.Versioned;
+import dev.muster.service.agent.ServiceEntry;
+import dev.muster.service.cluster.ReplicaStatus;
 import dev.muster.service.discovery.AgentService;
 import dev.muster.service.discovery.CatalogService;
 import dev.muster.service.discovery.CatalogView;
@@ -35,15 +36,19 @@ class CatalogQueries {
   private final CatalogService catalog;
   private final AgentService agents;
   private final ResponseCache cache;
+  private final ReplicaStatus replica;
 
-  CatalogQueries(CatalogService catalog, AgentService agents, ResponseCache cache) {
+  CatalogQueries(
+      CatalogService catalog, AgentService agents, ResponseCache cache, ReplicaStatus replica) {
+    this.replica = replica;
     this.catalog = catalog;
     this.agents = agents;
     this.cache = cache;
   }
 
   /**
-   * Lists objects for the instances of the service in the path. The index is that service's.
+   * Lists objects for the instances of the service in the path. The index is that service's. As in
+   * Consul, the name is matched without regard to case.
    *
    * @param tracked whether a blocking client counts as a subscriber that drains wait for
    */
@@ -52,20 +57,23 @@ class CatalogQueries {
       boolean tracked,
       BiFunction<Stream<ServiceEntry>, Criteria, Stream<ObjectNode>> render) {
     String name = exchange.path("service");
-    if (!DiscoveryLimits.isName(name)) {
-      return namespace(exchange, (view, criteria) -> List.of());
-    }
-    var service = new ServiceKey(exchange.namespace(), name);
     Criteria criteria = Criteria.of(exchange);
+    Function<Stream<ServiceView>, Object> response =
+        services -> criteria.filter(render.apply(criteria.select(services), criteria));
+    List<String> spellings = agents.spellings(exchange.namespace(), name);
+    if (spellings.size() != 1) {
+      return anySpelling(exchange, name, criteria, response);
+    }
+    var service = new ServiceKey(exchange.namespace(), spellings.get(0));
     String key = cacheKey(exchange, criteria);
     Function<ServiceView, Observation<byte[]>> observe =
         view ->
             observe(
                 view,
                 view.monotonicVersion(),
-                key,
+                key + view.nodeRecords().version(),
                 criteria,
-                () -> criteria.filter(render.apply(criteria.select(view), criteria)));
+                () -> response.apply(Stream.of(view)));
     return run(
         exchange,
         options ->
@@ -75,6 +83,31 @@ class CatalogQueries {
                 options,
                 tracked && !options.known().isEmpty() ? key : null,
                 observe));
+  }
+
+  /** Watches the whole namespace for a service that does not exist yet or has several spellings. */
+  private Uni<HttpResult> anySpelling(
+      Exchange exchange,
+      String name,
+      Criteria criteria,
+      Function<Stream<ServiceView>, Object> response) {
+    Function<NamespaceView, Observation<byte[]>> observe =
+        view -> {
+          List<ServiceView> services = view.servicesIgnoringCase(name).toList();
+          long index =
+              services.stream()
+                  .mapToLong(ServiceView::version)
+                  .reduce(view.servicesVersion(), Math::max);
+          Supplier<byte[]> json = () -> ConsulJson.encode(response.apply(services.stream()));
+          return Observation.of(index, json)
+              .withFingerprint(json)
+              .slowIf(
+                  services.stream().anyMatch(ServiceView::isLarge)
+                      || !criteria.expression().isEmpty());
+        };
+    return run(
+        exchange,
+        options -> agents.browseFor(exchange.call(), exchange.namespace(), name, options, observe));
   }
 
   /** Queries all readable services. The index is the latest change to any service. */
@@ -108,9 +141,9 @@ class CatalogQueries {
         .slowIf(!cached && (view.isLarge() || !criteria.expression().isEmpty()));
   }
 
-  private static Uni<HttpResult> run(
+  private Uni<HttpResult> run(
       Exchange exchange, Function<ReadOptions, Uni<Versioned<byte[]>>> read) {
-    return ConsulQuery.of(exchange).run(read, json -> HttpResult.of(200).withJson(json));
+    return ConsulQuery.of(exchange, replica).run(read, json -> HttpResult.of(200).withJson(json));
   }
 
   private static String cacheKey(Exchange exchange, Criteria criteria) {

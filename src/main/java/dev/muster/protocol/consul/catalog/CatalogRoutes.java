@@ -14,6 +14,7 @@ import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
 import dev.muster.service.Versioned;
+import dev.muster.service.agent.ServiceEntry;
 import dev.muster.service.discovery.NamespaceView;
 import dev.muster.service.discovery.ServiceView;
 import io.smallrye.mutiny.Uni;
@@ -25,7 +26,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The reading endpoints under {@code /v1/catalog}. A node exists while it has instances. */
+/** The reading endpoints under {@code /v1/catalog}. */
 @Singleton
 class CatalogRoutes implements ConsulRoutes {
   private static final int TAG_CACHE_BYTES_MAX = 4 << 20;
@@ -115,13 +116,18 @@ class CatalogRoutes implements ConsulRoutes {
         exchange,
         (namespace, criteria) -> {
           var entries =
-              criteria.select(namespace).filter(entry -> entry.node().equals(node)).toList();
+              criteria
+                  .select(namespace)
+                  .filter(entry -> entry.node().equalsIgnoreCase(node))
+                  .toList();
           if (entries.isEmpty()) {
             return keyedById
                 ? NullNode.getInstance()
                 : Documents.object().putNull("Node").putNull("Services");
           }
-          List<ObjectNode> services = criteria.filter(entries.stream().map(documents::service));
+          List<ObjectNode> services =
+              criteria.filter(
+                  entries.stream().filter(entry -> !entry.isRecord()).map(documents::service));
           return Documents.object()
               .putPOJO("Node", documents.node(entries.get(0)))
               .putPOJO(

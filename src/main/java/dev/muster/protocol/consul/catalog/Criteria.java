@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.protocol.consul.GoBoolean;
 import dev.muster.protocol.consul.filter.FilterParser;
 import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.service.agent.ServiceEntry;
 import dev.muster.service.discovery.NamespaceView;
 import dev.muster.service.discovery.ServiceView;
 import java.util.Comparator;
@@ -41,8 +42,24 @@ record Criteria(
         .sorted(Comparator.comparing(entry -> !entry.node().equals(near)));
   }
 
+  /** Like {@link #select(ServiceView)}, for the spellings of one service name. */
+  Stream<ServiceEntry> select(Stream<ServiceView> spellings) {
+    return spellings
+        .flatMap(this::select)
+        .sorted(
+            Comparator.comparing((ServiceEntry entry) -> !entry.node().equals(near))
+                .thenComparing(ServiceEntry::node)
+                .thenComparing(ServiceEntry::id));
+  }
+
+  /** Returns the selected instances, followed by the records of nodes and node checks. */
   Stream<ServiceEntry> select(NamespaceView namespace) {
-    return namespace.services().flatMap(this::select);
+    return Stream.concat(
+        namespace.services().flatMap(this::select),
+        Stream.of(namespace.nodeRecords())
+            .filter(namespace::isVisible)
+            .flatMap(this::select)
+            .filter(ServiceEntry::belongsToNode));
   }
 
   /** Applies the filter expression. */

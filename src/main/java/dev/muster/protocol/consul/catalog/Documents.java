@@ -3,6 +3,10 @@ package dev.muster.protocol.consul.catalog;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.protocol.consul.ConsulConfig;
+import dev.muster.service.agent.Extras;
+import dev.muster.service.agent.HealthCheck;
+import dev.muster.service.agent.InstanceIds;
+import dev.muster.service.agent.ServiceEntry;
 import io.netty.util.NetUtil;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -38,7 +42,13 @@ public class Documents {
   ObjectNode node(ServiceEntry entry) {
     ObjectNode json =
         object()
-            .put("ID", entry.hasAgent() ? InstanceIds.uuid(entry.node()).toString() : "")
+            .put(
+                "ID",
+                entry
+                    .nodeExtras()
+                    .text(
+                        Extras.Key.NODE_ID,
+                        entry.hasAgent() ? InstanceIds.uuid(entry.node()).toString() : ""))
             .put("Node", entry.node())
             .put("Address", entry.nodeAddress())
             .put("Datacenter", datacenter);

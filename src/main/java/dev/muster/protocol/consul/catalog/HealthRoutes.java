@@ -7,6 +7,7 @@ import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
+import dev.muster.service.agent.ServiceEntry;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.Comparator;
@@ -60,7 +61,10 @@ class HealthRoutes implements ConsulRoutes {
         exchange,
         (namespace, criteria) ->
             criteria.filter(
-                checks(criteria.select(namespace).filter(entry -> entry.node().equals(node)))));
+                checks(
+                    criteria
+                        .select(namespace)
+                        .filter(entry -> entry.node().equalsIgnoreCase(node)))));
   }
 
   private Uni<HttpResult> state(Exchange exchange) {

@@ -8,7 +8,6 @@ import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulQuery;
 import dev.muster.protocol.consul.ConsulRoutes;
 import dev.muster.protocol.consul.catalog.Documents;
-import dev.muster.protocol.consul.catalog.ServiceEntry;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
@@ -17,6 +16,8 @@ import dev.muster.service.Addresses;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
+import dev.muster.service.agent.ServiceEntry;
+import dev.muster.service.cluster.ReplicaStatus;
 import dev.muster.service.discovery.AgentService;
 import dev.muster.service.kv.EventService;
 import dev.muster.service.kv.EventService.Message;
@@ -33,8 +34,10 @@ import java.util.function.Predicate;
 class EventRoutes implements ConsulRoutes {
   private final EventService events;
   private final AgentService agents;
+  private final ReplicaStatus replica;
 
-  EventRoutes(EventService events, AgentService agents) {
+  EventRoutes(EventService events, AgentService agents, ReplicaStatus replica) {
+    this.replica = replica;
     this.events = events;
     this.agents = agents;
   }
@@ -75,7 +78,7 @@ class EventRoutes implements ConsulRoutes {
   }
 
   private Uni<HttpResult> list(Exchange exchange) {
-    ConsulQuery query = ConsulQuery.of(exchange);
+    ConsulQuery query = ConsulQuery.of(exchange, replica);
     String name = exchange.parameter("name", "");
     String node = exchange.call().caller().address();
     return servicesOn(exchange, node)

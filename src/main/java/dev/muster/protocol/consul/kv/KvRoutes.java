@@ -13,6 +13,7 @@ import dev.muster.service.Call;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.ServiceException;
+import dev.muster.service.cluster.ReplicaStatus;
 import dev.muster.service.kv.KvEntry;
 import dev.muster.service.kv.KvOperation;
 import dev.muster.service.kv.KvOperation.Kind;
@@ -29,8 +30,10 @@ class KvRoutes implements ConsulRoutes {
   private static final String KEY = "kv/{*key}";
 
   private final KvService kv;
+  private final ReplicaStatus replica;
 
-  KvRoutes(KvService kv) {
+  KvRoutes(KvService kv, ReplicaStatus replica) {
+    this.replica = replica;
     this.kv = kv;
   }
 
@@ -49,7 +52,7 @@ class KvRoutes implements ConsulRoutes {
 
   private Uni<HttpResult> get(Exchange exchange) {
     identify(exchange);
-    ConsulQuery query = ConsulQuery.of(exchange);
+    ConsulQuery query = ConsulQuery.of(exchange, replica);
     Call call = exchange.call();
     String namespace = exchange.namespace();
     String prefix = exchange.path("key");

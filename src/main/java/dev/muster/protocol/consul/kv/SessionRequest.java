@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.protocol.consul.GoDuration;
 import dev.muster.service.ServiceException;
+import dev.muster.service.agent.HealthCheck;
 import dev.muster.service.kv.KvSession;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +27,7 @@ record SessionRequest(
     @Nullable List<@Nullable String> checks,
     @Nullable List<@Nullable String> nodeChecks,
     @Nullable List<@Nullable ServiceCheck> serviceChecks) {
-  private static final String SERF_HEALTH = "serfHealth";
+  static final String SERF_HEALTH = HealthCheck.SERF.id();
   private static final Duration LOCK_DELAY_DEFAULT = Duration.ofSeconds(15);
 
   /** A smaller numeric lock delay is in seconds, and any other in nanoseconds. */
@@ -42,14 +43,17 @@ record SessionRequest(
     return ttl == null || ttl.isEmpty() ? Duration.ZERO : GoDuration.parse("session TTL", ttl);
   }
 
-  /** Returns the checks that must be found among the node's services. */
-  List<String> serviceCheckIds() {
-    return allChecks().filter(id -> !id.equals(SERF_HEALTH)).toList();
+  /** Returns the checks that the session depends on. */
+  List<String> checkIds() {
+    return Stream.concat(
+            checks == null && nodeChecks == null ? Stream.of(SERF_HEALTH) : Stream.empty(),
+            allChecks())
+        .distinct()
+        .toList();
   }
 
   KvSession.Spec toSpec(String caller, Map<String, InstanceKey> instances) {
-    boolean serf =
-        (checks == null && nodeChecks == null) || allChecks().anyMatch(SERF_HEALTH::equals);
+    boolean serf = checkIds().contains(SERF_HEALTH) && !instances.containsKey(SERF_HEALTH);
     return new KvSession.Spec(
         Objects.requireNonNullElse(name, ""),
         nodeOr(caller),

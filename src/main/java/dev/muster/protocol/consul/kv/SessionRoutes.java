@@ -2,18 +2,23 @@ package dev.muster.protocol.consul.kv;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.discovery.AgentOptions;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulQuery;
 import dev.muster.protocol.consul.ConsulRoutes;
 import dev.muster.protocol.consul.catalog.Documents;
-import dev.muster.protocol.consul.catalog.ServiceEntry;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
+import dev.muster.service.Addresses;
+import dev.muster.service.Call;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.agent.NodeView;
+import dev.muster.service.cluster.ReplicaStatus;
 import dev.muster.service.discovery.AgentService;
 import dev.muster.service.kv.KvSession;
 import dev.muster.service.kv.KvSessionService;
@@ -22,16 +27,18 @@ import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** The endpoints under {@code /v1/session}. */
 @Singleton
 class SessionRoutes implements ConsulRoutes {
   private final KvSessionService sessions;
   private final AgentService agents;
+  private final ReplicaStatus replica;
 
-  SessionRoutes(KvSessionService sessions, AgentService agents) {
+  SessionRoutes(KvSessionService sessions, AgentService agents, ReplicaStatus replica) {
+    this.replica = replica;
     this.sessions = sessions;
     this.agents = agents;
   }
@@ -52,7 +59,7 @@ class SessionRoutes implements ConsulRoutes {
     return ConsulJson.read(exchange, SessionRequest.class)
         .flatMap(
             request ->
-                findInstances(exchange, request.nodeOr(caller), request.serviceCheckIds())
+                findInstances(exchange, request.nodeOr(caller), request.checkIds())
                     .flatMap(
                         instances ->
                             sessions.create(
@@ -63,34 +70,34 @@ class SessionRoutes implements ConsulRoutes {
         .map(created -> ConsulJson.ok(Map.of("ID", created.get())));
   }
 
-  /** Finds the instance that has each of a node's checks. */
+  /** Finds the owner of each check. {@code serfHealth} has none unless it was registered. */
   private Uni<Map<String, InstanceKey>> findInstances(
       Exchange exchange, String node, List<String> checks) {
-    if (checks.isEmpty()) {
+    Call call = exchange.call();
+    if (checks.stream().allMatch(SessionRequest.SERF_HEALTH::equals)
+        && (node.equals(call.caller().address())
+            || !call.may(null, Addresses.services(exchange.namespace())))) {
       return Uni.createFrom().item(Map.of());
     }
     return agents
         .locate(
-            exchange.call(),
+            call,
             exchange.namespace(),
             ReadOptions.LINEARIZABLE,
-            view -> ServiceEntry.registeredOn(view, node, null).toList())
-        .map(
-            services ->
-                checks.stream()
-                    .collect(
-                        Collectors.toMap(check -> check, check -> owner(services.get(), check))));
+            view -> owners(NodeView.of(view, node), checks))
+        .map(Versioned::get);
   }
 
-  private static InstanceKey owner(List<ServiceEntry> services, String check) {
-    return services.stream()
-        .filter(service -> service.check(check).isPresent())
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new ServiceException(
-                    ErrorCode.INVALID_FIELD, "Missing check '" + check + "' registration"))
-        .key();
+  private static Map<String, InstanceKey> owners(NodeView node, List<String> checks) {
+    Map<String, InstanceKey> owners = new TreeMap<>();
+    for (String check : checks) {
+      node.ownerOf(check).ifPresent(owner -> owners.put(check, owner.key()));
+      if (!owners.containsKey(check) && !check.equals(SessionRequest.SERF_HEALTH)) {
+        throw new ServiceException(
+            ErrorCode.INVALID_FIELD, "Missing check '" + check + "' registration");
+      }
+    }
+    return owners;
   }
 
   private Uni<HttpResult> renew(Exchange exchange) {
@@ -107,7 +114,7 @@ class SessionRoutes implements ConsulRoutes {
 
   private Uni<HttpResult> info(Exchange exchange) {
     String id = exchange.path("id");
-    return ConsulQuery.of(exchange)
+    return ConsulQuery.of(exchange, replica)
         .run(
             options -> sessions.get(exchange.call(), exchange.namespace(), id, options),
             SessionRoutes::encode);
@@ -119,7 +126,7 @@ class SessionRoutes implements ConsulRoutes {
   }
 
   private Uni<HttpResult> list(Exchange exchange, Predicate<KvSession> filter) {
-    return ConsulQuery.of(exchange)
+    return ConsulQuery.of(exchange, replica)
         .run(
             options -> sessions.list(exchange.call(), exchange.namespace(), filter, options),
             SessionRoutes::encode);
@@ -139,12 +146,19 @@ class SessionRoutes implements ConsulRoutes {
             .put("LockDelay", spec.lockDelay().toNanos())
             .put("Behavior", spec.deletesKeys() ? "delete" : "release")
             .put("TTL", spec.ttl());
-    spec.nodeChecks().forEach(json.putArray("NodeChecks")::add);
-    json.putNull("ServiceChecks");
-    if (!spec.serviceChecks().isEmpty()) {
-      ArrayNode checks = json.putArray("ServiceChecks");
-      spec.serviceChecks().keySet().forEach(id -> checks.addObject().put("ID", id));
-    }
+    ArrayNode nodeChecks = json.putArray("NodeChecks");
+    ArrayNode serviceChecks = json.arrayNode();
+    spec.nodeChecks().forEach(nodeChecks::add);
+    spec.serviceChecks()
+        .forEach(
+            (id, owner) -> {
+              if (owner.service().equals(AgentOptions.NODES_SERVICE)) {
+                nodeChecks.add(id);
+              } else {
+                serviceChecks.addObject().put("ID", id);
+              }
+            });
+    json.set("ServiceChecks", serviceChecks.isEmpty() ? json.nullNode() : serviceChecks);
     return json.put("CreateIndex", session.createIndex()).put("ModifyIndex", session.createIndex());
   }
 }

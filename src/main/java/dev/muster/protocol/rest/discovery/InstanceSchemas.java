@@ -134,7 +134,9 @@ final class InstanceSchemas {
       @JsonUnwrapped CheckOptions options,
       @Schema(enumeration = {"http", "https"}) @Nullable String scheme,
       @Schema(maxLength = CheckLimits.PATH_BYTES_MAX) @Nullable String path,
-      @Schema(enumeration = {"GET", "HEAD", "OPTIONS", "POST"}) @Nullable String method,
+      @Schema(enumeration = {"GET", "HEAD", "OPTIONS", "POST", "PUT", "PATCH", "DELETE"})
+          @Nullable String method,
+      @Schema(maxLength = CheckLimits.REQUEST_BODY_BYTES_MAX) @Nullable String body,
       @Schema(maxProperties = CheckLimits.HEADERS_MAX) @Nullable Map<String, String> headers,
       @Schema(description = "For example `200-299,304`") @Nullable String expectedStatus,
       @Schema(maxLength = CheckLimits.BODY_CONTAINS_BYTES_MAX) @Nullable String bodyContains,

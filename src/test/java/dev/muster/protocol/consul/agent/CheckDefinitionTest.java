@@ -1,6 +1,7 @@
 package dev.muster.protocol.consul.agent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.muster.discovery.InstanceStatus;
 import dev.muster.discovery.Presence;
@@ -24,7 +25,7 @@ class CheckDefinitionTest {
   }
 
   private static CheckSpec spec(String fields) {
-    return parse("'interval':'1500ms'," + fields).toSpec("c", "app");
+    return parse("'interval':'1500ms'," + fields).toSpec("c", "app", true);
   }
 
   @ParameterizedTest
@@ -54,7 +55,7 @@ class CheckDefinitionTest {
     CheckTerms terms =
         CheckTerms.of("c")
             .withPort(new TargetPort.Numbered(90))
-            .every(2_000, 2_000)
+            .every(2_000, 10_000)
             .withThresholds(1, 4);
     assertEquals(
         new CheckSpec.Grpc(terms, "shop.Cart", new TlsTerms(false, null, null)),
@@ -64,10 +65,17 @@ class CheckDefinitionTest {
 
   @Test
   void deregistersAfterAtLeastAMinute() {
-    var editor = new RegistrationEditor("web", "w", Registration.of("app", 80));
+    var editor = new RegistrationEditor("web", "w", Registration.of("app", 80), true);
     editor.putCheck("service:w", parse("'TTL':5000000000,'DeregisterCriticalServiceAfter':'1s'"));
     assertEquals(new Presence.Lease(5_000, 60_000L), editor.build().presence());
     assertEquals(
         Map.of(InstanceStatus.HEARTBEAT, 60_000L), editor.build().agent().removeAfterMillis());
+  }
+
+  @Test
+  void capsTheTimeoutUntilAllMembersAreUpgraded() {
+    CheckDefinition check = parse("'TCP':'app:90','Interval':'1s','Timeout':'5s'");
+    assertEquals(5_000, check.toSpec("c", "app", true).terms().timeoutMillis());
+    assertFalse(check.toSpec("c", "app", false).isExtended());
   }
 }

@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.audit.DenialBudget;
 import dev.muster.audit.Journal;
+import dev.muster.core.Command;
+import dev.muster.core.Feature;
+import dev.muster.ledger.Ledger;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
 import io.quarkus.test.junit.QuarkusTest;
@@ -32,6 +35,7 @@ class ConsulKvAccessTest {
   Path data;
 
   @Inject Journal journal;
+  @Inject Ledger ledger;
 
   private ConsulApi admin;
 
@@ -97,6 +101,31 @@ class ConsulKvAccessTest {
     JsonPath audit = access(200, "GET", "/audit?who=" + namespace, "");
     assertEquals(List.of("config.put"), audit.getList("records.action"));
     assertEquals("web/b web/a", audit.getString("records[0].facts.keys"));
+  }
+
+  @Test
+  void aTokenForOneServiceManagesOnlyThatServicesChecks() {
+    ledger.submit(new Command.EnableFeature(Feature.EXTENDED_CATALOG)).join();
+    admin.put("agent/check/register", "{'Name':'disk','TTL':'5m'}");
+    ConsulApi web = client("'register'", "services/web");
+
+    web.put("agent/service/register", "{'Name':'web','Checks':[{'TTL':'5m'},{'TTL':'5m'}]}");
+    web.put("agent/check/pass/service:web:2", "");
+
+    expect(403, web.send("PUT", "agent/check/pass/disk", ""));
+    expect(403, web.send("PUT", "agent/check/deregister/disk", ""));
+    expect(403, web.send("PUT", "agent/check/register", "{'Name':'other','TTL':'5m'}"));
+    expect(
+        403,
+        web.send("PUT", "agent/check/register", "{'Name':'disk','ServiceID':'web','TTL':'5m'}"));
+    expect(403, web.send("PUT", "catalog/register", "{'Node':'db','Address':'127.0.0.9'}"));
+    admin.session("");
+    expect(403, web.send("PUT", "catalog/deregister", "{'Node':'127.0.0.1'}"));
+
+    web.put("agent/service/deregister/web", "");
+    assertEquals(
+        List.of("disk", "serfHealth"), admin.json("health/node/127.0.0.1").getList("CheckID"));
+    admin.put("catalog/deregister", "{'Node':'127.0.0.1'}");
   }
 
   private ConsulApi client(String verbs, String on) {

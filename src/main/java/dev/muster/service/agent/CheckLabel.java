@@ -1,4 +1,4 @@
-package dev.muster.protocol.consul.catalog;
+package dev.muster.service.agent;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;

@@ -1,4 +1,4 @@
-package dev.muster.protocol.consul.catalog;
+package dev.muster.service.agent;
 
 import dev.muster.discovery.Health;
 import dev.muster.discovery.InstanceStatus;
@@ -12,7 +12,7 @@ public record HealthCheck(
   public static final String MAINTENANCE_TYPE = "maintenance";
 
   /** There is no gossip between hosts, but clients expect every agent to have this check. */
-  static final HealthCheck SERF =
+  public static final HealthCheck SERF =
       new HealthCheck(
           "serfHealth", "Serf Health Status", "", Health.PASSING, "", "Agent alive and reachable");
 

@@ -1,7 +1,9 @@
-package dev.muster.protocol.consul.catalog;
+package dev.muster.service.agent;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.access.Address;
 import dev.muster.core.Stat;
+import dev.muster.discovery.AgentOptions;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.Instance;
 import dev.muster.discovery.InstanceKey;
@@ -19,11 +21,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An instance in Consul's terms. One from another protocol is on a node named after its address.
+ * An instance in Consul's terms, or one of the {@link NodeRecords}. An instance from another
+ * protocol is on a node named after its address.
  */
 public final class ServiceEntry {
   private static final Selection ALL =
@@ -35,6 +39,7 @@ public final class ServiceEntry {
   private final Extras extras;
   private final String node;
   private final String id;
+  private @Nullable List<ServiceEntry> records;
 
   public ServiceEntry(ServiceView service, InstanceView view) {
     this.service = service;
@@ -63,15 +68,69 @@ public final class ServiceEntry {
    */
   public static Stream<ServiceEntry> registeredOn(
       NamespaceView namespace, String node, @Nullable String serviceId) {
-    String prefix = InstanceIds.prefix(node);
-    String wanted = serviceId == null ? null : InstanceIds.of(node, serviceId);
-    Function<ServiceView, Stream<InstanceView>> candidates =
-        service ->
-            service.withIdPrefix(prefix).filter(view -> wanted == null || view.id().equals(wanted));
+    Function<ServiceView, Stream<InstanceView>> candidates = candidates(node, serviceId);
     return namespace
         .services(service -> candidates.apply(service).findAny().isPresent())
-        .flatMap(service -> candidates.apply(service).map(view -> new ServiceEntry(service, view)))
+        .flatMap(service -> registeredOn(service, node, serviceId));
+  }
+
+  /** Like {@link #registeredOn(NamespaceView, String, String)}, within one service. */
+  public static Stream<ServiceEntry> registeredOn(
+      ServiceView service, String node, @Nullable String serviceId) {
+    return candidates(node, serviceId)
+        .apply(service)
+        .map(view -> new ServiceEntry(service, view))
         .filter(entry -> entry.extras.has(Extras.Key.NODE));
+  }
+
+  private static Function<ServiceView, Stream<InstanceView>> candidates(
+      String node, @Nullable String serviceId) {
+    String prefix = InstanceIds.prefix(node);
+    String wanted = serviceId == null ? null : InstanceIds.of(node, serviceId);
+    return service ->
+        wanted == null ? service.withIdPrefix(prefix) : service.instance(wanted).stream();
+  }
+
+  public static Optional<ServiceEntry> find(ServiceView service, String instanceId) {
+    return service.instance(instanceId).map(view -> new ServiceEntry(service, view));
+  }
+
+  public boolean isRecord() {
+    return name().equals(AgentOptions.NODES_SERVICE);
+  }
+
+  /** Returns whether this is the record of a node or of a node check. */
+  public boolean belongsToNode() {
+    return isRecord() && !extras.has(Extras.Key.OWNER);
+  }
+
+  /** Returns whether this is a standalone check of a service. */
+  public boolean belongsTo(ServiceEntry owner) {
+    return isRecord() && extras.text(Extras.Key.OWNER, "").equals(NodeRecords.owner(owner.key()));
+  }
+
+  /** Returns the address whose permissions apply to writes. */
+  public Address accessAddress() {
+    return NodeRecords.address(key(), instance);
+  }
+
+  private Stream<ServiceEntry> records() {
+    if (records == null) {
+      records =
+          extras.has(Extras.Key.NODE)
+              ? registeredOn(service.nodeRecords(), node, null).toList()
+              : List.of();
+    }
+    return records.stream();
+  }
+
+  /** Returns the fields of the node. Without a record, each instance has its own copy. */
+  public Extras nodeExtras() {
+    return records()
+        .filter(record -> record.id.equals(NodeRecords.NODE_ID))
+        .findFirst()
+        .orElse(this)
+        .extras;
   }
 
   public InstanceKey key() {
@@ -94,37 +153,39 @@ public final class ServiceEntry {
     return view.status();
   }
 
-  String nodeAddress() {
-    return extras.text(Extras.Key.NODE_ADDRESS, node);
+  public String nodeAddress() {
+    return nodeExtras().text(Extras.Key.NODE_ADDRESS, node);
   }
 
-  Map<String, String> nodeMeta() {
+  public Map<String, String> nodeMeta() {
     Map<String, String> meta = new TreeMap<>();
-    extras.json(Extras.Key.NODE_META).forEachEntry((name, value) -> meta.put(name, value.asText()));
+    nodeExtras()
+        .json(Extras.Key.NODE_META)
+        .forEachEntry((name, value) -> meta.put(name, value.asText()));
     return meta;
   }
 
-  boolean hasAgent() {
+  public boolean hasAgent() {
     return !extras.has(Extras.Key.NODE_ADDRESS);
   }
 
-  String address() {
+  public String address() {
     return extras.has(Extras.Key.NO_ADDRESS) ? "" : instance.address();
   }
 
-  int port() {
+  public int port() {
     return extras.has(Extras.Key.NO_PORT) ? 0 : instance.port();
   }
 
-  int weight() {
+  public int weight() {
     return instance.weight();
   }
 
-  Extras extras() {
+  public Extras extras() {
     return extras;
   }
 
-  Stat stat() {
+  public Stat stat() {
     return view.stat();
   }
 
@@ -136,7 +197,7 @@ public final class ServiceEntry {
   }
 
   /** Returns the user's metadata, and the fields that Consul clients conventionally find there. */
-  Map<String, String> meta() {
+  public Map<String, String> meta() {
     Map<String, String> meta = new TreeMap<>(instance.metadata());
     meta.keySet().removeIf(name -> name.startsWith(Extras.PREFIX));
     meta.computeIfAbsent("zone", name -> instance.zone());
@@ -161,10 +222,32 @@ public final class ServiceEntry {
     if (hasAgent()) {
       checks.add(HealthCheck.SERF);
     }
+    records()
+        .filter(ServiceEntry::belongsToNode)
+        .forEach(record -> checks.addAll(record.ownChecks()));
+    checks.sort(Comparator.comparing(HealthCheck::id));
     return checks;
   }
 
   public List<HealthCheck> serviceChecks() {
+    return isRecord()
+        ? List.of()
+        : Stream.concat(ownChecks().stream(), checksOf(record -> record.belongsTo(this)))
+            .sorted(Comparator.comparing(HealthCheck::id))
+            .toList();
+  }
+
+  /** Returns the checks that apply to this instance but are stored in records. */
+  Stream<HealthCheck> standaloneChecks() {
+    return checksOf(record -> record.belongsToNode() || record.belongsTo(this));
+  }
+
+  private Stream<HealthCheck> checksOf(Predicate<ServiceEntry> test) {
+    return records().filter(test).flatMap(record -> record.ownChecks().stream());
+  }
+
+  /** Returns the checks that this instance or record stores itself. */
+  public List<HealthCheck> ownChecks() {
     InstanceStatus status = status();
     Map<String, String> types = view.checkTypes();
     boolean reportsHealth =
@@ -182,12 +265,17 @@ public final class ServiceEntry {
     if (weight() == 0) {
       checks.add(HealthCheck.zeroWeight(id));
     }
-    checks.sort(Comparator.comparing(HealthCheck::id));
     return checks;
   }
 
+  public boolean holds(String checkId) {
+    return ownChecks().stream().anyMatch(check -> check.id().equals(checkId));
+  }
+
+  /** Returns a check of the service, or the check in a record. */
   public Optional<HealthCheck> check(String checkId) {
-    return serviceChecks().stream().filter(check -> check.id().equals(checkId)).findFirst();
+    return (isRecord() ? ownChecks() : serviceChecks())
+        .stream().filter(check -> check.id().equals(checkId)).findFirst();
   }
 
   /** Returns the worst status of the node's and the service's checks. */

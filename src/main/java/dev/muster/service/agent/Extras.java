@@ -1,10 +1,10 @@
-package dev.muster.protocol.consul.catalog;
+package dev.muster.service.agent;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.protocol.consul.ConsulJson;
-import dev.muster.service.ServiceException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Locale;
@@ -20,12 +20,23 @@ import org.jspecify.annotations.Nullable;
 public final class Extras {
   public static final String PREFIX = "consul.";
 
+  /** Every release accepts metadata values of this size. */
+  private static final int PART_BYTES_MAX = 1_024;
+
+  private static final JsonMapper JSON =
+      JsonMapper.builder()
+          .propertyNamingStrategy(PropertyNamingStrategies.UPPER_CAMEL_CASE)
+          .build();
+
   /** Except for the node, each is stored only if it cannot be derived from the instance. */
   public enum Key {
     NODE,
     /** Set for a node that was registered through the catalog, and so has no agent. */
     NODE_ADDRESS,
     NODE_META,
+    NODE_ID,
+    /** For a standalone check of a service, its instance as {@code service/id}. */
+    OWNER,
     ID,
     NO_ADDRESS,
     NO_PORT,
@@ -68,10 +79,8 @@ public final class Extras {
    */
   public JsonNode json(Key key) {
     try {
-      return has(key)
-          ? ConsulJson.decode(text(key, "").getBytes(StandardCharsets.UTF_8), JsonNode.class)
-          : MissingNode.getInstance();
-    } catch (ServiceException malformed) {
+      return has(key) ? JSON.readTree(text(key, "")) : MissingNode.getInstance();
+    } catch (JsonProcessingException malformed) {
       return MissingNode.getInstance();
     }
   }
@@ -82,7 +91,7 @@ public final class Extras {
     metadata.keySet().removeIf(name -> name.startsWith(key.stored + "."));
     byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
     for (int start = 0, part = 1; start < utf8.length; part++) {
-      int end = Math.min(utf8.length, start + DiscoveryLimits.METADATA_VALUE_BYTES_MAX);
+      int end = Math.min(utf8.length, start + PART_BYTES_MAX);
       while (end < utf8.length && (utf8[end] & 0xC0) == 0x80) {
         end--; // Do not split a character.
       }
@@ -93,11 +102,7 @@ public final class Extras {
 
   /** Stores a value as JSON, unless it is null or equals the default. */
   public <T> void putJson(Key key, @Nullable T value, T defaultValue) {
-    put(
-        key,
-        value == null || value.equals(defaultValue)
-            ? ""
-            : new String(ConsulJson.encode(value), StandardCharsets.UTF_8));
+    put(key, value == null || value.equals(defaultValue) ? "" : JSON.valueToTree(value).toString());
   }
 
   /** Returns the user's metadata together with the extras. */

@@ -1,4 +1,4 @@
-package dev.muster.protocol.consul.catalog;
+package dev.muster.service.agent;
 
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;

@@ -1,0 +1,23 @@
+package dev.muster.protocol.consul.agent;
+
+import java.util.Map;
+
+/**
+ * The checks that one request gives to a service or a node.
+ *
+ * @param catalog whether their status changes only when they are registered again
+ * @param replace whether they replace all other checks of the service
+ */
+record CheckBatch(Map<String, CheckDefinition> byId, boolean catalog, boolean replace) {
+  static CheckBatch of(String id, CheckDefinition check) {
+    return new CheckBatch(Map.of(id, check), false, false);
+  }
+
+  void put(RegistrationEditor editor, String id, CheckDefinition check) {
+    if (catalog) {
+      editor.putCatalogCheck(id, check);
+    } else {
+      editor.putCheck(id, check);
+    }
+  }
+}

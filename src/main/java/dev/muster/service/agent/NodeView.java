@@ -1,0 +1,68 @@
+package dev.muster.service.agent;
+
+import dev.muster.service.discovery.NamespaceView;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What Consul clients have registered on one node, at one revision.
+ *
+ * @param records the node's own record and its standalone checks, without those of hidden or
+ *     removed services
+ * @param recordCount how many records the node has in all
+ * @param extended whether every member can store records and extended checks
+ */
+public record NodeView(
+    List<ServiceEntry> services, List<ServiceEntry> records, int recordCount, boolean extended) {
+  public static NodeView of(NamespaceView namespace, String node) {
+    return of(namespace, node, null);
+  }
+
+  /**
+   * Leaves out the services with other IDs, of which a node can have thousands. Null selects all.
+   */
+  public static NodeView of(NamespaceView namespace, String node, @Nullable String serviceId) {
+    List<ServiceEntry> services = ServiceEntry.registeredOn(namespace, node, serviceId).toList();
+    List<ServiceEntry> records =
+        ServiceEntry.registeredOn(namespace.nodeRecords(), node, null).toList();
+    return new NodeView(
+        services,
+        records.stream()
+            .filter(
+                record -> record.belongsToNode() || services.stream().anyMatch(record::belongsTo))
+            .toList(),
+        records.size(),
+        namespace.isExtended());
+  }
+
+  public Optional<ServiceEntry> service(String id) {
+    return services.stream().filter(service -> service.id().equals(id)).findFirst();
+  }
+
+  /** Returns the instances and records that store a check. There is normally at most one. */
+  public Stream<ServiceEntry> holdersOf(String check) {
+    return Stream.concat(services.stream(), records.stream()).filter(entry -> entry.holds(check));
+  }
+
+  /** Returns the service that has a check, or the record of a node check. */
+  public Optional<ServiceEntry> ownerOf(String check) {
+    return Stream.concat(services.stream(), records.stream())
+        .filter(entry -> entry.check(check).isPresent())
+        .findFirst();
+  }
+
+  /** Returns the checks that were registered for the node itself. */
+  public Stream<HealthCheck> nodeChecks() {
+    return records.stream()
+        .filter(ServiceEntry::belongsToNode)
+        .flatMap(record -> record.ownChecks().stream());
+  }
+
+  public Optional<String> address() {
+    return Stream.concat(records.stream(), services.stream())
+        .findFirst()
+        .map(ServiceEntry::nodeAddress);
+  }
+}

@@ -1,0 +1,57 @@
+package dev.muster.service.cluster;
+
+import dev.muster.ledger.ClusterStatus;
+import dev.muster.ledger.Ledger;
+import io.quarkus.runtime.Startup;
+import io.vertx.core.Vertx;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+/** Reports how current this node's replica is, for protocols that tell their clients. */
+@Singleton
+@Startup
+public class ReplicaStatus {
+  private static final long SAMPLE_MILLIS = 100;
+
+  private final Ledger ledger;
+  private final LongSupplier clockNanos;
+  private volatile long ledNanos;
+
+  @Inject
+  ReplicaStatus(Ledger ledger, Vertx vertx) {
+    this(ledger, System::nanoTime);
+    vertx.setPeriodic(SAMPLE_MILLIS, timer -> contact());
+  }
+
+  public ReplicaStatus(Ledger ledger, LongSupplier clockNanos) {
+    this.ledger = ledger;
+    this.clockNanos = clockNanos;
+    this.ledNanos = clockNanos.getAsLong();
+  }
+
+  /**
+   * This node's contact with a leader.
+   *
+   * @param lost how long it has had none, or zero while it has one
+   */
+  public record LeaderContact(boolean known, Duration lost) {}
+
+  public final LeaderContact contact() {
+    ClusterStatus status = ledger.status();
+    boolean known =
+        status.members().stream()
+            .anyMatch(member -> member.name().equals(status.leader()) && member.reachable());
+    long now = clockNanos.getAsLong();
+    if (known) {
+      ledNanos = now;
+    }
+    return new LeaderContact(known, Duration.ofNanos(known ? 0 : Math.max(0, now - ledNanos)));
+  }
+
+  /** Returns whether the cluster was restored from a backup after a revision. */
+  public boolean wasRestoredAfter(long revision) {
+    return revision < ledger.local().restoredRevision();
+  }
+}

@@ -1,0 +1,64 @@
+package dev.muster.discovery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.muster.core.Bytes;
+import dev.muster.core.Command;
+import dev.muster.core.Feature;
+import dev.muster.core.Path;
+import dev.muster.discovery.check.CheckHeaders;
+import dev.muster.discovery.check.CheckSpec;
+import dev.muster.discovery.check.CheckTerms;
+import dev.muster.discovery.check.StatusRanges;
+import dev.muster.discovery.check.StoredChecks;
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class ExtendedChecksTest extends LeaseWorld {
+  private static final InstanceKey KEY = new InstanceKey("default", SERVICE, "i1");
+  private static final CheckSpec WITH_BODY =
+      new CheckSpec.Http(
+          CheckTerms.of("c"),
+          "/",
+          "POST",
+          new TreeMap<>(),
+          StatusRanges.SUCCESS,
+          null,
+          null,
+          "secret");
+
+  @Test
+  void aCheckThatAnOlderMemberCannotReadNeedsTheFeature() {
+    Registration registration = Registration.of("127.0.0.1", 80).with(List.of(WITH_BODY));
+    assertThrows(
+        InvalidInstanceException.class, () -> registration.guards(KEY, null, ledger.local()));
+
+    done(new Command.EnableFeature(Feature.EXTENDED_CATALOG));
+    assertFalse(registration.guards(KEY, null, ledger.local()).isEmpty());
+  }
+
+  @Test
+  void aRequestBodyIsMaskedLikeAHeader() {
+    Bytes stored = StoredInstance.encode(Registration.of("127.0.0.1", 80).with(List.of(WITH_BODY)));
+    assertEquals(List.of(WITH_BODY), StoredChecks.read(stored));
+
+    Bytes masked = CheckHeaders.mask(stored);
+    assertFalse(masked.utf8().contains("secret"));
+    assertThrows(
+        InvalidInstanceException.class,
+        () -> CheckHeaders.requireUnmasked(StoredChecks.read(masked)));
+  }
+
+  @Test
+  void anExpiredStandaloneCheckStaysCritical() {
+    Path check = InstanceKey.servicePath("default", AgentOptions.NODES_SERVICE).child("c");
+    register(check, 1, "lease", "own", ",\"graceSeconds\":1");
+    lead();
+    alive.clear();
+    run(4 * TTL);
+    assertEquals(Health.CRITICAL, InstanceStatus.health(ledger.local().tree().find(check)));
+  }
+}

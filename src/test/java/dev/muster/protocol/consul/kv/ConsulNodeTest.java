@@ -1,0 +1,279 @@
+package dev.muster.protocol.consul.kv;
+
+import static dev.muster.protocol.consul.kv.ConsulApi.expect;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.muster.core.Bytes;
+import dev.muster.core.Change;
+import dev.muster.core.Command;
+import dev.muster.core.Feature;
+import dev.muster.core.Reply;
+import dev.muster.discovery.AgentOptions;
+import dev.muster.duty.Tenure;
+import dev.muster.ledger.Ledger;
+import dev.muster.protocol.rest.Http;
+import dev.muster.service.agent.NodeCheckPropagation;
+import dev.muster.service.discovery.ServiceView;
+import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.RestAssured;
+import io.restassured.path.json.JsonPath;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Nodes, their checks, and the sessions that depend on them. */
+@QuarkusTest
+class ConsulNodeTest {
+  private static final String REGISTER = "agent/service/register";
+  private static final String PASSING = "health/service/web?passing";
+  private static final String TWO_TTLS =
+      "{'Name':'web','Checks':[{'CheckID':'a','TTL':'5m','Status':'passing'},{'CheckID':'b','TTL':'6m','Status':'passing'}]}";
+  private static final String EXTERNAL = "{'Node':'db','Address':'127.0.0.9',";
+
+  @Inject Ledger ledger;
+  private ConsulApi api;
+
+  @BeforeEach
+  void createNamespace() {
+    ledger.submit(new Command.EnableFeature(Feature.EXTENDED_CATALOG)).join();
+    api = ConsulApi.inNewNamespace();
+  }
+
+  @AfterEach
+  void deleteNamespace() {
+    api.put("catalog/deregister", "{'Node':'127.0.0.1'}");
+    api.rest("DELETE", "?force=true", "");
+  }
+
+  @Test
+  void aSessionFollowsOnlyTheCheckThatItNames() {
+    String check = "'Check':{'CheckID':'%s','ServiceID':'web','Status':'%s'}}";
+    api.put(
+        "catalog/register",
+        EXTERNAL + "'Service':{'Service':'web'}," + check.formatted("a", "passing"));
+    api.put("catalog/register", EXTERNAL + check.formatted("b", "passing"));
+    String session = lock("{'Node':'db','Checks':['a']}");
+
+    api.put("catalog/register", EXTERNAL + check.formatted("b", "critical"));
+    api.put("session/renew/" + session, "");
+    assertEquals(session, holder());
+
+    api.put("catalog/deregister", "{'Node':'db','CheckID':'a'}");
+    assertNull(holder());
+  }
+
+  @Test
+  void aBriefFailureEndsASession() {
+    api.put(REGISTER, "{'Name':'web','Check':{'TTL':'5m','Status':'passing'}}");
+    lock("{'Checks':['service:web']}");
+    api.put("agent/check/fail/service:web", "");
+    api.put("agent/check/pass/service:web", "");
+    assertNull(holder());
+  }
+
+  @Test
+  void aSessionEndsWithItsNode() {
+    api.put("catalog/register", EXTERNAL + "'Service':{'Service':'web'}}");
+    lock("{'Node':'db','Checks':[]}");
+    api.put("catalog/deregister", "{'Node':'db','ServiceID':'web'}");
+    assertNotNull(holder());
+
+    api.put("catalog/deregister", "{'Node':'db'}");
+    assertNull(holder());
+  }
+
+  @Test
+  void aNodeCheckAppliesToEveryServiceOfTheNode() {
+    api.put(REGISTER, "{'Name':'web'}");
+    api.put("agent/check/register", "{'Name':'disk','TTL':'5m','Status':'passing'}");
+    lock("{'NodeChecks':['disk']}");
+    var blocked = api.block(PASSING);
+
+    api.put("agent/check/fail/disk?note=full", "");
+    assertEquals("[]", blocked.join().body().strip());
+    assertEquals("full", api.json("agent/checks").getString("disk.Output"));
+    assertEquals("critical", nativeHealth());
+    assertNull(holder());
+
+    api.put("agent/check/deregister/disk", "");
+    assertEquals(List.of("web"), api.json(PASSING).getList("Service.ID"));
+    assertEquals("passing", nativeHealth());
+  }
+
+  @Test
+  void theLeaderAppliesANodeCheckThatFailsByItself() {
+    api.put(REGISTER, "{'Name':'web'}");
+    api.put(
+        "agent/check/register",
+        "{'Name':'up','HTTP':'http://localhost:%d/missing','Interval':'1s','Status':'passing'}"
+            .formatted(RestAssured.port));
+    Http.await("the probe fails", () -> api.get(PASSING).strip().equals("[]"));
+    leadUntil("other protocols see the failure", () -> nativeHealth().equals("critical"));
+  }
+
+  @Test
+  void theChecksOfARemovedInstanceDisappear() {
+    api.put(REGISTER, TWO_TTLS);
+    api.rest("DELETE", "/services/web/instances/127.0.0.1:web", "");
+
+    expect(404, api.send("PUT", "agent/check/pass/b", ""));
+    leadUntil(
+        "the record is removed",
+        () ->
+            ServiceView.at(ledger.local(), api.namespace(), AgentOptions.NODES_SERVICE).size()
+                == 0);
+  }
+
+  private void leadUntil(String what, BooleanSupplier condition) {
+    var leader = new NodeCheckPropagation(ledger);
+    var elected =
+        (Reply.Done)
+            ledger
+                .submit(
+                    new Command.Transact(
+                        List.of(), List.of(Change.Create.persistent(Tenure.PATH, Bytes.EMPTY))))
+                .join();
+    try {
+      leader.begin(new Tenure(elected.revision()));
+      Http.await(
+          what,
+          () -> {
+            leader.tick(Duration.ofMinutes(1).toMillis());
+            return condition.getAsBoolean();
+          });
+    } finally {
+      ledger
+          .submit(new Command.Transact(List.of(), List.of(new Change.Delete(Tenure.PATH))))
+          .join();
+    }
+  }
+
+  @Test
+  void aNodeNeedsNoServices() {
+    api.put("catalog/register", EXTERNAL + "'NodeMeta':{'rack':'r1'},'Check':{'Name':'ping'}}");
+    assertEquals(List.of("db"), api.json("catalog/nodes?node-meta=rack:r1").getList("Node"));
+    assertEquals(List.of("critical"), api.json("health/node/db").getList("Status"));
+    assertEquals("{}", api.get("catalog/services").strip());
+
+    api.put("catalog/register", EXTERNAL + "'Service':{'Service':'web'}}");
+    api.put("catalog/register", "{'Node':'db','Address':'127.0.0.8'}");
+    assertEquals(List.of("127.0.0.8"), api.json("catalog/service/web").getList("Address"));
+    assertEquals(
+        "127.0.0.8",
+        JsonPath.from(api.rest("GET", "/services/web/instances/db:web", "")).getString("address"));
+  }
+
+  @Test
+  void aServiceHasSeveralTtlChecks() {
+    api.put(REGISTER, TWO_TTLS);
+    api.put("agent/check/fail/b", "");
+    api.put("agent/check/pass/a", "");
+    api.put(REGISTER, TWO_TTLS);
+    assertEquals(List.of("passing", "critical"), api.json("health/checks/web").getList("Status"));
+    assertEquals("critical", nativeHealth());
+
+    api.put("agent/service/deregister/web", "");
+    api.put(REGISTER, "{'Name':'web'}");
+    assertEquals("{}", api.get("agent/checks"));
+  }
+
+  @Test
+  void registeringAgainKeepsASeparateTtlCheck() {
+    api.put(REGISTER, "{'Name':'web'}");
+    api.put("agent/check/register", "{'Name':'own','ServiceID':'web','TTL':'5m'}");
+    api.put(REGISTER, "{'Name':'web','Check':{'TTL':'5m'}}");
+    assertEquals(List.of("own", "service:web"), api.json("health/checks/web").getList("CheckID"));
+  }
+
+  @Test
+  void aCheckPassesAfterQuickFailures() {
+    api.put(REGISTER, "{'Name':'web','Check':{'TTL':'5m'}}");
+    for (int i = 0; i < 5; i++) {
+      api.put("agent/check/fail/service:web", "");
+      api.put("agent/check/pass/service:web", "");
+    }
+    assertEquals(List.of("web"), api.json(PASSING).getList("Service.ID"));
+  }
+
+  @Test
+  void anHttpCheckSendsItsMethodAndBodyAndKeepsItsTimeout() throws IOException {
+    var received = new CompletableFuture<String>();
+    HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server.createContext(
+        "/",
+        request -> {
+          received.complete(
+              request.getRequestMethod()
+                  + " "
+                  + new String(request.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+          request.sendResponseHeaders(204, -1);
+        });
+    server.start();
+    try {
+      api.put(
+          REGISTER,
+          "{'Name':'web','Port':%d,'Check':{'HTTP':'/','Method':'PUT','Body':'ping','Interval':'1s','Timeout':'30s'}}"
+              .formatted(server.getAddress().getPort()));
+      Http.await("the check passes", () -> !api.json(PASSING).getList("").isEmpty());
+      assertEquals("PUT ping", received.join());
+      assertEquals(
+          30_000,
+          JsonPath.from(api.rest("GET", "/services/web/instances/127.0.0.1:web", ""))
+              .getInt("checks[0].timeoutMillis"));
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  @Test
+  void serviceNamesIgnoreCase() {
+    var blocked = api.block("health/service/Redis");
+    api.put(REGISTER, "{'Name':'redis'}");
+    assertEquals(List.of("redis"), JsonPath.from(blocked.join().body()).getList("Service.ID"));
+    assertEquals(List.of("redis"), api.json("catalog/service/Redis").getList("ServiceID"));
+
+    api.put(REGISTER, "{'ID':'second','Name':'REDIS'}");
+    assertEquals(
+        List.of("redis", "second"), api.json("health/service/redis").getList("Service.ID"));
+  }
+
+  @Test
+  void describesTheAgentAndItsPeers() {
+    api.put(REGISTER, "{'Name':'web'}");
+    assertEquals(2, api.json("agent/self").getInt("Member.ProtocolCur"));
+    assertEquals(List.of("127.0.0.1"), api.json("agent/members").getList("Name"));
+  }
+
+  @Test
+  void rejectsPeersAndPartitions() {
+    assertEquals(400, api.status("health/service/web?peer=east"));
+    assertEquals(400, api.status("kv/a?partition=team"));
+    assertEquals(200, api.status("health/service/web?peer=&partition=default"));
+  }
+
+  private String nativeHealth() {
+    return JsonPath.from(api.rest("GET", "/services/web/instances/127.0.0.1:web", ""))
+        .getString("health");
+  }
+
+  private String lock(String request) {
+    String session = api.session(request);
+    assertEquals("true", api.put("kv/lock?acquire=" + session, ""));
+    return session;
+  }
+
+  private String holder() {
+    return api.json("kv/lock").getString("[0].Session");
+  }
+}
