@@ -1,6 +1,8 @@
 package dev.muster.boot;
 
+import dev.muster.access.Admittance;
 import dev.muster.ledger.Ledger;
+import dev.muster.protocol.consul.ConsulConfig;
 import dev.muster.protocol.dns.DnsListener;
 import dev.muster.protocol.dns.DnsServer;
 import dev.muster.protocol.dns.DnsSettings;
@@ -40,19 +42,23 @@ class DnsProducer {
 
   @Produces
   @Singleton
-  Dns dns(MusterConfig config, Vertx vertx, Ledger ledger, MeterRegistry registry) {
-    MusterConfig.Dns dns = config.dns();
+  Dns dns(DnsConfig dns, ConsulConfig consul, Vertx vertx, Ledger ledger, MeterRegistry registry) {
+
     if (!dns.enabled()) {
       return new Dns(null, null);
     }
     try {
       DnsSettings settings =
           DnsSettings.of(
-              dns.address(),
-              dns.port(),
-              dns.domain(),
-              (int) Math.min(dns.ttl().toSeconds(), Integer.MAX_VALUE),
-              dns.udpPayloadMax());
+                  dns.address(),
+                  dns.port(),
+                  dns.domain(),
+                  (int) Math.min(dns.ttl().toSeconds(), Integer.MAX_VALUE),
+                  dns.udpPayloadMax())
+              .withTxtRecords(dns.txtRecords());
+      if (consul.enabled()) {
+        settings = settings.withConsul(dns.consulDomain(), consul.namespace(), consul.datacenter());
+      }
       return new Dns(
           new DnsServer(
               vertx,
@@ -66,11 +72,16 @@ class DnsProducer {
     }
   }
 
-  void start(@Observes StartupEvent event, Dns dns) throws InterruptedException {
+  void start(@Observes StartupEvent event, Dns dns, Admittance admittance)
+      throws InterruptedException {
     DnsServer server = dns.server;
     DnsSettings settings = dns.settings;
     if (server == null || settings == null) {
       return;
+    }
+    if (settings.txtRecords() && !Exposure.trustsAllAt(settings.address(), admittance)) {
+      LOG.warn(
+          "The API requires authentication, but DNS TXT records give instance metadata to anyone who can reach the DNS port. Set muster.dns.txt-records=false unless the metadata is public.");
     }
     String where = settings.address() + " port " + settings.port();
     try {

@@ -27,8 +27,6 @@ public interface MusterConfig {
 
   Checks checks();
 
-  Dns dns();
-
   /** Named as its users write it, in one word. */
   ZooKeeper zookeeper();
 
@@ -259,32 +257,5 @@ public interface MusterConfig {
 
     /** Authentication with DIGEST-MD5 or Kerberos. */
     SaslConfig sasl();
-  }
-
-  /** Service discovery by DNS. */
-  interface Dns {
-    /** Whether this node answers at all. */
-    @WithDefault("false")
-    boolean enabled();
-
-    /** The IP address to listen on. */
-    @WithDefault("127.0.0.1")
-    String address();
-
-    /** For UDP and TCP. */
-    @WithDefault("8600")
-    int port();
-
-    /** That it is the authority for. */
-    @WithDefault("muster.")
-    String domain();
-
-    /** How long resolvers may keep an answer, and that there is none; whole seconds. */
-    @WithDefault("1s")
-    Duration ttl();
-
-    /** Of answers over UDP: longer ones are fetched by TCP. */
-    @WithDefault("1232")
-    int udpPayloadMax();
   }
 }

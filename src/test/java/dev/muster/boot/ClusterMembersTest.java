@@ -118,11 +118,6 @@ class ClusterMembersTest {
     }
 
     @Override
-    public Dns dns() {
-      throw new AssertionError("members have nothing to do with DNS");
-    }
-
-    @Override
     public ZooKeeper zookeeper() {
       throw new AssertionError("members have nothing to do with ZooKeeper");
     }

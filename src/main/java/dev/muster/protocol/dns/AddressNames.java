@@ -21,8 +21,12 @@ record AddressNames(Name parent) {
 
   /** Returns the address that a name encodes, or null if it is another kind of name. */
   @Nullable InetAddress decode(Name name) {
-    String label = name.getLabelString(0);
-    if (!LABEL.matcher(label).matches() || !new Name(name, 1).equals(parent)) {
+    return new Name(name, 1).equals(parent) ? decode(name.getLabelString(0)) : null;
+  }
+
+  /** Returns the address that a label encodes, or null. */
+  static @Nullable InetAddress decode(String label) {
+    if (!LABEL.matcher(label).matches()) {
       return null;
     }
     try {

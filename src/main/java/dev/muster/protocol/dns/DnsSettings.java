@@ -14,9 +14,20 @@ import org.xbill.DNS.TextParseException;
  * @param domain the domain that the server is authoritative for
  * @param ttlSeconds how long resolvers may cache positive and negative responses
  * @param udpPayloadMax caps UDP responses, even if the resolver accepts more
+ * @param txtRecords whether TXT queries return metadata
+ * @param consul null if Consul's names are not served
  */
 public record DnsSettings(
-    String address, int port, Name domain, int ttlSeconds, int udpPayloadMax) {
+    String address,
+    int port,
+    Name domain,
+    int ttlSeconds,
+    int udpPayloadMax,
+    boolean txtRecords,
+    @Nullable Consul consul) {
+  /** The domain of Consul's names, and the namespace and datacenter that it serves. */
+  public record Consul(Name domain, String namespace, String datacenter) {}
+
   private static final int PORT_MAX = 65_535;
 
   /** Leaves space for the service, instance and port labels. */
@@ -36,7 +47,27 @@ public record DnsSettings(
 
   public static DnsSettings of(
       String address, int port, String domain, int ttlSeconds, int udpPayloadMax) {
-    return new DnsSettings(address, port, domain(domain), ttlSeconds, udpPayloadMax);
+    return new DnsSettings(
+        address, port, domain("domain", domain), ttlSeconds, udpPayloadMax, true, null);
+  }
+
+  public DnsSettings withTxtRecords(boolean enabled) {
+    return new DnsSettings(address, port, domain, ttlSeconds, udpPayloadMax, enabled, consul);
+  }
+
+  public DnsSettings withConsul(String consulDomain, String namespace, String datacenter) {
+    return new DnsSettings(
+        address,
+        port,
+        domain,
+        ttlSeconds,
+        udpPayloadMax,
+        txtRecords,
+        new Consul(domain("consul-domain", consulDomain), namespace, datacenter));
+  }
+
+  DnsSettings withDomain(Name other) {
+    return new DnsSettings(address, port, other, ttlSeconds, udpPayloadMax, txtRecords, consul);
   }
 
   /** Returns the bind address, or null if it is the wildcard address. */
@@ -56,7 +87,7 @@ public record DnsSettings(
     }
   }
 
-  private static Name domain(String text) {
+  private static Name domain(String property, String text) {
     try {
       Name domain = Name.fromString(text, Name.root);
       if (!domain.equals(Name.root) && domain.length() <= DOMAIN_BYTES_MAX) {
@@ -66,7 +97,7 @@ public record DnsSettings(
       // Rejected below, like a domain that is too long.
     }
     throw invalid(
-        "domain",
+        property,
         "must be a domain of at most " + DOMAIN_BYTES_MAX + " bytes, such as muster., not " + text);
   }
 

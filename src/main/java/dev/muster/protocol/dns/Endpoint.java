@@ -23,7 +23,7 @@ record Endpoint(
     int weight,
     @Nullable InetAddress address,
     @Nullable Name target) {
-  private static final Pattern NOT_IN_HOST_NAMES = Pattern.compile("[:@#$]");
+  private static final Pattern NOT_IN_HOST_NAMES = Pattern.compile("[^A-Za-z0-9._-]");
 
   /**
    * @param service the domain name of its service
@@ -43,7 +43,9 @@ record Endpoint(
   /** Returns null for ids like {@code host:app:8080}: resolvers discard such SRV targets. */
   private static @Nullable Name hostName(String id, Name service) {
     Name name = name(id + "." + QueryName.Kind.ID.label, service);
-    return name == null || NOT_IN_HOST_NAMES.matcher(name.toString()).find() ? null : name;
+    return name == null || NOT_IN_HOST_NAMES.matcher(name.toString().replace("\\.", "")).find()
+        ? null
+        : name;
   }
 
   /** Returns the port number, or null if no port has that name and protocol. */

@@ -57,15 +57,20 @@ record QueryName(
 
   /** Parses a name, which must be strictly below the domain. */
   static QueryName of(Name name, Name domain) {
+    List<String> labels = labels(name, domain);
+    int last = labels.size() - 1;
+    return ofService(labels.get(last), labels.subList(0, last));
+  }
+
+  /** Returns the labels before the domain, in lowercase. */
+  static List<String> labels(Name name, Name domain) {
     List<String> labels = new ArrayList<>();
     for (int i = 0; i < name.labels() - domain.labels(); i++) {
       byte[] label = name.getLabel(i); // its first byte is its length
       String text = new String(label, 1, label.length - 1, StandardCharsets.UTF_8);
       labels.add(text.toLowerCase(Locale.ROOT));
     }
-    int last = labels.size() - 1;
-    String namespace = labels.get(last);
-    return ofService(namespace, labels.subList(0, last));
+    return labels;
   }
 
   private static QueryName ofService(String namespace, List<String> labels) {

@@ -3,7 +3,10 @@ package dev.muster.protocol.dns;
 import dev.muster.core.Bytes;
 import dev.muster.service.discovery.PublicCatalog.Snapshot;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
@@ -32,11 +35,22 @@ final class Responder {
   private static final int EDNS_VERSION = 0;
 
   private final DnsSettings settings;
-  private final Zone zone;
+
+  /** The longest domain comes first. Muster's own wins if both are the same. */
+  private final List<Authority> zones = new ArrayList<>();
 
   Responder(DnsSettings settings, DoubleSupplier chance) {
     this.settings = settings;
-    this.zone = new Zone(settings, chance);
+    zones.add(new Zone(settings, chance));
+    DnsSettings.Consul consul = settings.consul();
+    if (consul != null) {
+      zones.add(new ConsulZone(settings, consul, chance));
+    }
+    zones.sort(Comparator.comparingInt(zone -> -zone.domain().labels()));
+  }
+
+  private Optional<Authority> zoneOf(Name name) {
+    return zones.stream().filter(zone -> name.subdomain(zone.domain())).findFirst();
   }
 
   /**
@@ -109,7 +123,9 @@ final class Responder {
     int type = question.getType();
     boolean in = question.getDClass() == DClass.IN || question.getDClass() == DClass.ANY;
     boolean transfer = type == Type.AXFR || type == Type.IXFR;
-    return in && !transfer && zone.contains(question.getName()) ? Rcode.NOERROR : Rcode.REFUSED;
+    return in && !transfer && zoneOf(question.getName()).isPresent()
+        ? Rcode.NOERROR
+        : Rcode.REFUSED;
   }
 
   /** Returns whether the lookup takes more than about two milliseconds. */
@@ -117,7 +133,7 @@ final class Responder {
     Record question = query.question;
     return question != null
         && query.rcode == Rcode.NOERROR
-        && zone.isSlow(snapshot, question.getName());
+        && zoneOf(question.getName()).orElseThrow().isSlow(snapshot, question.getName());
   }
 
   Reply answer(Query query, Snapshot snapshot) {
@@ -126,6 +142,7 @@ final class Responder {
       return refuse(query, query.rcode);
     }
     Name name = question.getName();
+    Authority zone = zoneOf(name).orElseThrow();
     Zone.Found found = zone.find(snapshot, name, question.getType());
     List<Record> authority =
         found.answers().isEmpty() ? List.of(zone.authority(snapshot)) : List.of();

@@ -43,6 +43,13 @@ final class TxtStrings {
     return texts.strings;
   }
 
+  /** Returns one pair, or nothing if it is too long. */
+  static List<String> of(String key, String value) {
+    TxtStrings texts = new TxtStrings();
+    texts.add(key, value);
+    return texts.strings;
+  }
+
   private void add(String key, @Nullable String value) {
     if (value == null) {
       return;

@@ -1,10 +1,15 @@
 package dev.muster.protocol.dns;
 
+import dev.muster.discovery.AgentOptions;
+import dev.muster.discovery.Health;
+import dev.muster.discovery.Selection;
+import dev.muster.selector.Selector;
 import dev.muster.service.discovery.PublicCatalog.Snapshot;
 import dev.muster.service.discovery.ServiceView;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,7 +34,10 @@ import org.xbill.DNS.Type;
 /**
  * Builds the records of the domain from a catalog snapshot, in weighted random order. Thread-safe.
  */
-final class Zone {
+final class Zone implements Authority {
+  private static final Selection SERVING =
+      new Selection(
+          Health.WARNING, Collections.emptySortedSet(), Selector.all(), null, null, 0, 0, "");
   private static final int SRV_PRIORITY = 0;
   private static final int WEIGHT_MAX = 65_535; // SRV weights have 16 bits.
   private static final long REFRESH_SECONDS = 3_600;
@@ -39,7 +47,7 @@ final class Zone {
 
   private final DnsSettings settings;
   private final DoubleSupplier chance;
-  private final EndpointCache endpoints = new EndpointCache();
+  private final EndpointCache<Endpoint> endpoints = new EndpointCache<>();
   private final Name nameServer;
   private final Name hostmaster;
   private final AddressNames addressNames;
@@ -80,19 +88,20 @@ final class Zone {
     }
   }
 
-  boolean contains(Name name) {
-    return name.subdomain(settings.domain());
+  @Override
+  public Name domain() {
+    return settings.domain();
   }
 
-  /** Returns whether the lookup takes more than about two milliseconds. */
-  boolean isSlow(Snapshot snapshot, Name name) {
+  @Override
+  public boolean isSlow(Snapshot snapshot, Name name) {
     Resolved resolved = name.equals(settings.domain()) ? null : resolve(snapshot, name);
     ServiceView service = resolved == null ? null : resolved.service;
-    return resolved != null && service != null && endpoints.isSlow(resolved.name, service);
+    return resolved != null && service != null && endpoints.isSlow(service);
   }
 
-  /** Looks up a name within the domain. Owner names preserve the question's case. */
-  Found find(Snapshot snapshot, Name name, int type) {
+  @Override
+  public Found find(Snapshot snapshot, Name name, int type) {
     if (name.equals(settings.domain())) {
       return apex(snapshot, name, type);
     }
@@ -113,8 +122,7 @@ final class Zone {
     return ofService(resolved, service, name, type);
   }
 
-  /** Returns the SOA record, which sets the negative-caching TTL (RFC 2308). */
-  SOARecord authority(Snapshot snapshot, Name name) {
+  private SOARecord authority(Snapshot snapshot, Name name) {
     return new SOARecord(
         name,
         DClass.IN,
@@ -128,7 +136,8 @@ final class Zone {
         settings.ttlSeconds());
   }
 
-  SOARecord authority(Snapshot snapshot) {
+  @Override
+  public SOARecord authority(Snapshot snapshot) {
     return authority(snapshot, settings.domain());
   }
 
@@ -147,7 +156,7 @@ final class Zone {
     };
   }
 
-  private Found host(Name name, @Nullable InetAddress inet, int type) {
+  Found host(Name name, @Nullable InetAddress inet, int type) {
     List<Record> address = addressOf(name, inet);
     return type == Type.ANY
         ? minimalAny(name)
@@ -181,7 +190,7 @@ final class Zone {
       return new Resolved(asked, null, name);
     }
     NameMatch service = NameMatch.find(snapshot.services(namespace), asked.service());
-    if (service.name() == null) {
+    if (service.name() == null || service.name().equals(AgentOptions.NODES_SERVICE)) {
       return service.emptyNonTerminal() && asked.demands().isEmpty() && asked.port() == null
           ? new Resolved(asked, null, name)
           : null;
@@ -195,7 +204,15 @@ final class Zone {
 
   private Found ofService(Resolved resolved, ServiceView service, Name name, int type) {
     List<Endpoint> matching =
-        endpoints.of(resolved.name, service).stream()
+        endpoints
+            .of(
+                service,
+                () ->
+                    service
+                        .select(SERVING)
+                        .map(instance -> Endpoint.of(instance, resolved.name))
+                        .toList())
+            .stream()
             .filter(endpoint -> resolved.asked.demands().stream().allMatch(endpoint::fits))
             .filter(endpoint -> endpoint.port(resolved.asked.port()) != null)
             .toList();
@@ -214,7 +231,7 @@ final class Zone {
     return switch (type) {
       case Type.A, Type.AAAA -> addresses(resolved.asked, matching, name, type);
       case Type.SRV -> targets(resolved.asked, matching, name);
-      case Type.TXT -> texts(matching, name);
+      case Type.TXT -> settings.txtRecords() ? texts(matching, name) : Found.NOTHING;
       default -> Found.NOTHING;
     };
   }
@@ -265,7 +282,8 @@ final class Zone {
       if (target == null && address != null) {
         target = addressNames.encode(address);
       }
-      if (port != null && target != null) {
+      // Nothing listens on port 0, which marks a consumer or a worker.
+      if (port != null && port != 0 && target != null) {
         weights.merge(new Target(target, port), endpoint.weight(), Integer::sum);
         if (address != null) {
           addresses.put(target, address);
@@ -300,7 +318,7 @@ final class Zone {
     return Found.of(records);
   }
 
-  private List<Record> addressOf(Name name, @Nullable InetAddress address) {
+  List<Record> addressOf(Name name, @Nullable InetAddress address) {
     if (address == null) {
       return List.of();
     }

@@ -1,0 +1,112 @@
+package dev.muster.protocol.dns;
+
+import static dev.muster.protocol.dns.DnsWorld.at;
+import static dev.muster.protocol.dns.DnsWorld.tagged;
+import static dev.muster.protocol.dns.DnsWorld.telling;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.discovery.Health;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
+
+class ConsulZoneTest {
+  private final DnsWorld world = new DnsWorld();
+  private DnsSettings settings =
+      DnsSettings.of("127.0.0.1", 0, "muster.", 1, 1232)
+          .withConsul("consul.", DnsWorld.NAMESPACE, "dc1");
+
+  @BeforeEach
+  void register() {
+    world.put("Web", "a", tagged(at("10.0.0.1", 80), "primary", "v1.2"));
+    world.put("Web", "b", at("10.0.0.2", 81).withWeight(5));
+    world.put("Web", "failed", at("10.0.0.3", 80));
+    world.find("Web", "failed", Health.CRITICAL);
+    world.put("saas", "s", at("db.example.com", 5432));
+    world.put(
+        "db",
+        "db1:db",
+        telling(
+            at("10.0.0.9", 5432),
+            null,
+            Map.of(
+                "consul.node",
+                "db1",
+                "consul.no-address",
+                "true",
+                "consul.node-address",
+                "10.0.0.9",
+                "consul.node-meta",
+                "{\"rack\":\"r1\"}")));
+  }
+
+  @AfterEach
+  void close() {
+    world.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      web.service.consul               | A    | NOERROR 10.0.0.1, 10.0.0.2
+      WEB.service.dc1.consul           | A    | NOERROR 10.0.0.1, 10.0.0.2
+      primary.web.service.consul       | A    | NOERROR 10.0.0.1
+      v1.2.web.service.dc1.consul      | A    | NOERROR 10.0.0.1
+      web.service.consul               | AAAA | NOERROR
+      _web._tcp.service.consul         | SRV  | NOERROR 1 1 80 0a000001.addr.dc1.consul., 1 5 81 0a000002.addr.dc1.consul.
+      _web._primary.consul             | SRV  | NOERROR 1 1 80 0a000001.addr.dc1.consul.
+      0a000001.addr.dc1.consul         | A    | NOERROR 10.0.0.1
+      db.service.consul                | SRV  | NOERROR 1 1 5432 db1.node.dc1.consul.
+      db1.node.dc1.consul              | A    | NOERROR 10.0.0.9
+      db1.node.consul                  | TXT  | NOERROR "rack=r1"
+      saas.service.consul              | A    | NOERROR db.example.com.
+      service.consul                   | A    | NOERROR
+      replica.web.service.consul       | A    | NXDOMAIN
+      web.service.dc2.consul           | A    | NXDOMAIN
+      db2.node.consul                  | A    | NXDOMAIN
+      nearest.query.consul             | A    | NOTIMP
+      web.shop.muster                  | A    | NOERROR 10.0.0.1, 10.0.0.2
+      """)
+  void answers(String name, String type, String expected) throws IOException {
+    assertEquals(expected, ask(name, type));
+  }
+
+  @Test
+  void txtRecordsCanBeTurnedOff() throws IOException {
+    assertTrue(ask("db.shop.muster", "TXT").contains("metadata."));
+    settings = settings.withTxtRecords(false);
+    assertEquals("NOERROR", ask("db.shop.muster", "TXT"));
+    assertEquals("NOERROR", ask("db1.node.consul", "TXT"));
+    assertEquals("NOERROR 10.0.0.9", ask("db.shop.muster", "A"));
+  }
+
+  private String ask(String name, String type) throws IOException {
+    var responder = new Responder(settings, new Random(1)::nextDouble);
+    Record question =
+        Record.newRecord(Name.fromString(name, Name.root), Type.value(type), DClass.IN);
+    Responder.Query query = responder.read(Message.newQuery(question).toWire(), false);
+    Responder.Reply reply = responder.answer(query, world.catalog.snapshot());
+    String answers =
+        new Message(reply.bytes().array())
+            .getSection(Section.ANSWER).stream()
+                .map(Record::rdataToString)
+                .sorted()
+                .collect(Collectors.joining(", "));
+    return (reply.rcode() + " " + answers).strip();
+  }
+}
