@@ -39,7 +39,18 @@ public final class Discovery {
   private final Sessions sessions;
   private final Heartbeats heartbeats;
   private final AddressPolicy policy;
+  private final InstanceLimits limits;
   private final LongSupplier clockMillis;
+
+  /** Uses the default limits. */
+  public Discovery(
+      Ledger ledger,
+      Sessions sessions,
+      Heartbeats heartbeats,
+      AddressPolicy policy,
+      LongSupplier clockMillis) {
+    this(ledger, sessions, heartbeats, policy, InstanceLimits.DEFAULT, clockMillis);
+  }
 
   /**
    * @param policy says which addresses may be checked
@@ -50,11 +61,13 @@ public final class Discovery {
       Sessions sessions,
       Heartbeats heartbeats,
       AddressPolicy policy,
+      InstanceLimits limits,
       LongSupplier clockMillis) {
     this.ledger = ledger;
     this.sessions = sessions;
     this.heartbeats = heartbeats;
     this.policy = policy;
+    this.limits = limits;
     this.clockMillis = clockMillis;
   }
 
@@ -171,6 +184,7 @@ public final class Discovery {
           fresh -> NamespaceNodes.exists(fresh, key.namespace()),
           DiscoveryException.unknownNamespace(key.namespace()));
     }
+    limits.check(key, registration.instance(), state);
     Node node = state.tree().find(key.path());
     Session kept = node == null ? null : sessionOf(node, state);
     if (node != null && keepsLifetime(node, kept, registration.presence())) {
@@ -200,6 +214,7 @@ public final class Discovery {
    * @throws dev.muster.core.LimitExceededException if that has as many services as it may
    */
   public static Admission admit(InstanceKey key, Instance instance, State state) {
+    InstanceLimits.requireReadable(key, instance, state);
     Node node = state.tree().find(key.path());
     if (node == null) {
       demandRoom(key, state);
