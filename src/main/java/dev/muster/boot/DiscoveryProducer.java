@@ -1,8 +1,10 @@
 package dev.muster.boot;
 
 import dev.muster.discovery.Discovery;
+import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.Draining;
 import dev.muster.discovery.Hosts;
+import dev.muster.discovery.InstanceLimits;
 import dev.muster.discovery.LeaseReports;
 import dev.muster.discovery.Protections;
 import dev.muster.discovery.Services;
@@ -13,6 +15,8 @@ import dev.muster.duty.Heartbeats;
 import dev.muster.ledger.Ledger;
 import dev.muster.session.Sessions;
 import dev.muster.tree.RawTree;
+import io.quarkus.runtime.Startup;
+import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -22,8 +26,32 @@ class DiscoveryProducer {
   @Produces
   @Singleton
   Discovery discovery(
-      Ledger ledger, Sessions sessions, Heartbeats heartbeats, AddressPolicy policy) {
-    return new Discovery(ledger, sessions, heartbeats, policy, System::currentTimeMillis);
+      Ledger ledger,
+      Sessions sessions,
+      Heartbeats heartbeats,
+      AddressPolicy policy,
+      InstanceLimits limits) {
+    return new Discovery(ledger, sessions, heartbeats, policy, limits, System::currentTimeMillis);
+  }
+
+  @Produces
+  @Singleton
+  @Startup
+  InstanceLimits instanceLimits(InstancesConfig limits) {
+    return new InstanceLimits(
+        setting("name-length", limits.nameLength(), DiscoveryLimits.NAME_LENGTH_MAX),
+        setting(
+            "metadata-entries", limits.metadataEntries(), DiscoveryLimits.INSTANCE_METADATA_MAX),
+        setting(
+            "metadata-bytes", limits.metadataBytes(), DiscoveryLimits.INSTANCE_METADATA_BYTES_MAX));
+  }
+
+  private static int setting(String name, int value, int max) {
+    if (value < 1 || value > max) {
+      throw new ConfigurationException(
+          "muster.instances." + name + " must be from 1 to " + max + ".");
+    }
+    return value;
   }
 
   @Produces

@@ -4,9 +4,9 @@ import dev.muster.core.Limits;
 import dev.muster.core.Node;
 import java.util.regex.Pattern;
 
-/** Every limit of an instance, in one place. An instance at all limits is far below a node's. */
+/** The fixed limits of services and instances. {@link InstanceLimits} has the configurable ones. */
 public final class DiscoveryLimits {
-  public static final int NAME_LENGTH_MAX = 255;
+  public static final int NAME_LENGTH_MAX = 1_024;
   public static final int ADDRESS_LENGTH_MAX = 253;
   public static final int PORT_MIN = 1;
   public static final int PORT_MAX = 65_535;
@@ -34,6 +34,13 @@ public final class DiscoveryLimits {
   public static final long PROTECTION_MILLIS_DEFAULT = 60L * 60 * 1_000;
   public static final int TAGS_MAX = 64;
   public static final int TAG_BYTES_MAX = 128;
+
+  /** The most that {@link InstanceLimits} can allow. Such an instance still fits in a tree node. */
+  public static final int INSTANCE_METADATA_MAX = 8_192;
+
+  public static final int INSTANCE_METADATA_BYTES_MAX = 256 << 10;
+
+  // The metadata of a service, and of an instance until the extended catalog is enabled.
   public static final int METADATA_MAX = 64;
   public static final int METADATA_KEY_BYTES_MAX = 128;
   public static final int METADATA_VALUE_BYTES_MAX = 1_024;
@@ -78,7 +85,7 @@ public final class DiscoveryLimits {
    * Service names and instance ids, including those that Eureka, Dubbo and Nacos generate. None of
    * the characters needs escaping in JSON.
    */
-  public static final String NAME_PATTERN = "^[A-Za-z0-9][A-Za-z0-9._:@#$-]{0,254}$";
+  public static final String NAME_PATTERN = "^[A-Za-z0-9][A-Za-z0-9._:@#$-]{0,1023}$";
 
   private static final Pattern NAME = Pattern.compile(NAME_PATTERN);
   private static final Pattern NAMESPACE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");

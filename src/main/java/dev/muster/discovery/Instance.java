@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * What an instance says of itself. Checked when made: there is no invalid one.
  *
  * @param address an IPv4 or IPv6 address, or a host name
- * @param port where it takes traffic, if nothing is said of which port
+ * @param port where it takes traffic, if nothing is said of which port; 0 if it listens on none
  * @param ports further ports, or the same ones, by name; in the order told
  * @param weight its share of the traffic relative to the others; 0 takes none
  * @param zone where it is, such as a rack, a data center or a cloud's availability zone
@@ -44,7 +44,7 @@ public record Instance(
    */
   public Instance {
     Addresses.check(address);
-    Limits.between("instance.port", port, DiscoveryLimits.PORT_MIN, DiscoveryLimits.PORT_MAX, "");
+    Limits.between("instance.port", port, 0, DiscoveryLimits.PORT_MAX, "");
     Limits.between("instance.weight", weight, 0, DiscoveryLimits.WEIGHT_MAX, "");
     ports = checkPorts(ports);
     if (zone != null) {
@@ -63,12 +63,27 @@ public record Instance(
           "bytes");
     }
     tags = Texts.checkTags(tags);
-    metadata = Texts.checkMetadata(metadata);
+    metadata = Texts.checkInstanceMetadata(metadata);
   }
 
   /** Returns whether the text is a valid name for a zone or a region. */
   public static boolean isPlace(String text) {
     return PLACE.matcher(text).matches();
+  }
+
+  /**
+   * Returns the first valid address among those that another product's client sent, ignoring an
+   * IPv6 zone or a final dot. If there is none, returns a host name that never resolves.
+   */
+  public static String usableAddress(String... candidates) {
+    for (String candidate : candidates) {
+      try {
+        return Addresses.check(candidate.replaceFirst("%.*|\\.$", ""));
+      } catch (InvalidInstanceException unusable) {
+        // Try the next one.
+      }
+    }
+    return "unknown.invalid";
   }
 
   /** Returns whether the text is a valid version. */

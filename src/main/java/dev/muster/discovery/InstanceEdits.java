@@ -47,6 +47,7 @@ public final class InstanceEdits {
           DiscoveryException.unknownInstance(key));
     }
     Instance changed = change.apply(StoredInstance.decode(node.data()));
+    InstanceLimits.requireReadable(key, changed, ledger.local());
     return submit(
         ledger,
         key,

@@ -66,15 +66,16 @@ public final class InstanceOverrides {
    * Changes an override and its instance in one revision, which it returns. The instance keeps its
    * lease, health and drain. It may be absent, but its service must exist.
    */
-  public static CompletableFuture<Long> edit(Ledger ledger, InstanceKey key, Edit edit) {
+  public static CompletableFuture<Long> edit(
+      Ledger ledger, InstanceLimits limits, InstanceKey key, Edit edit) {
     return RetryLoop.run(
         DiscoveryLimits.ATTEMPTS_MAX,
         () -> DiscoveryException.contention(key),
-        () -> tryEdit(ledger, key, edit));
+        () -> tryEdit(ledger, limits, key, edit));
   }
 
   private static CompletableFuture<@Nullable Long> tryEdit(
-      Ledger ledger, InstanceKey key, Edit edit) {
+      Ledger ledger, InstanceLimits limits, InstanceKey key, Edit edit) {
     State state = ledger.local();
     if (state.tree().find(key.servicePath()) == null) {
       return RetryLoop.retryIfFound(
@@ -90,6 +91,7 @@ public final class InstanceOverrides {
     Instance current =
         node == null ? Instance.of("localhost", 1) : StoredInstance.decode(node.data());
     Instance changed = edit.apply(current, previous, override);
+    limits.check(key, changed, state);
     if (node != null) {
       changes.add(new Change.SetData(key.path(), StoredInstance.replace(node.data(), changed)));
     }

@@ -97,6 +97,7 @@ public final class Services {
       return conflictIfFresh(path, service.name(), demanded);
     }
     if (node == null) {
+      InstanceLimits.requireReadable(service.name(), state);
       DiscoveryLimits.demandRoomForService(services);
     }
     ServiceSettings wanted = change.apply(ServiceSettings.of(node));

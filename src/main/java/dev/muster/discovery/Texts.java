@@ -43,10 +43,38 @@ final class Texts {
     return Collections.unmodifiableSortedSet(new TreeSet<>(tags));
   }
 
-  static SortedMap<String, String> checkMetadata(Map<String, String> metadata) {
-    Limits.between(
-        "instance.metadata", metadata.size(), 0, DiscoveryLimits.METADATA_MAX, "entries");
+  /** Allows values of several lines, and bounds only the total. */
+  static SortedMap<String, String> checkInstanceMetadata(Map<String, String> metadata) {
+    checkSize(
+        metadata,
+        DiscoveryLimits.INSTANCE_METADATA_MAX,
+        DiscoveryLimits.INSTANCE_METADATA_BYTES_MAX);
+    metadata.forEach(
+        (key, value) -> {
+          Limits.between(
+              "instance.metadata.key",
+              key.length(),
+              1,
+              DiscoveryLimits.INSTANCE_METADATA_BYTES_MAX,
+              "bytes");
+          checkPlain("metadata", key);
+          checkPlain(
+              "metadata." + key, value.replace('\t', ' ').replace('\n', ' ').replace('\r', ' '));
+        });
+    return Collections.unmodifiableSortedMap(new TreeMap<>(metadata));
+  }
+
+  static void checkSize(Map<String, String> metadata, int entriesMax, int bytesMax) {
+    Limits.between("instance.metadata", metadata.size(), 0, entriesMax, "entries");
     long bytes = 0;
+    for (Map.Entry<String, String> entry : metadata.entrySet()) {
+      bytes += utf8Length(entry.getKey()) + utf8Length(entry.getValue());
+    }
+    Limits.between("instance.metadata.bytes", bytes, 0, bytesMax, "bytes");
+  }
+
+  static SortedMap<String, String> checkMetadata(Map<String, String> metadata) {
+    checkSize(metadata, DiscoveryLimits.METADATA_MAX, DiscoveryLimits.METADATA_BYTES_MAX);
     for (Map.Entry<String, String> entry : metadata.entrySet()) {
       checkPlain("metadata", entry.getKey());
       checkPlain("metadata." + entry.getKey(), entry.getValue());
@@ -60,10 +88,7 @@ final class Texts {
           0,
           DiscoveryLimits.METADATA_VALUE_BYTES_MAX,
           "bytes");
-      bytes += keyBytes + valueBytes;
     }
-    Limits.between(
-        "instance.metadata.bytes", bytes, 0, DiscoveryLimits.METADATA_BYTES_MAX, "bytes");
     return Collections.unmodifiableSortedMap(new TreeMap<>(metadata));
   }
 }

@@ -24,7 +24,12 @@ class DiscoveryLimitsPageTest {
             "Tags",
             number(DiscoveryLimits.TAGS_MAX) + " of " + bytes(DiscoveryLimits.TAG_BYTES_MAX)),
         row(
-            "Metadata",
+            "Instance metadata",
+            number(InstanceLimits.METADATA_ENTRIES_DEFAULT)
+                + " entries, "
+                + bytes(InstanceLimits.METADATA_BYTES_DEFAULT)),
+        row(
+            "Service metadata",
             number(DiscoveryLimits.METADATA_MAX)
                 + " entries, "
                 + bytes(DiscoveryLimits.METADATA_BYTES_MAX)

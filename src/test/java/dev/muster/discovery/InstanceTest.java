@@ -88,7 +88,7 @@ class InstanceTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, -1, 65_536, Integer.MAX_VALUE})
+  @ValueSource(ints = {-1, 65_536, Integer.MAX_VALUE})
   void refusesPorts(int port) {
     LimitExceededException refused =
         assertThrows(LimitExceededException.class, () -> Instance.of("host", port));
@@ -103,11 +103,9 @@ class InstanceTest {
     assertLimit("instance.tags", () -> with(1, tags(65), new TreeMap<>()));
     assertLimit("instance.tag", () -> tag(""));
     assertLimit("instance.tag", () -> tag("ä".repeat(65)));
-    assertLimit("instance.metadata", () -> with(1, new TreeSet<>(), metadata(65, 1)));
-    assertLimit("instance.metadata.bytes", () -> with(1, new TreeSet<>(), metadata(9, 1_024)));
+    assertLimit("instance.metadata", () -> with(1, new TreeSet<>(), metadata(8_193, 1)));
+    assertLimit("instance.metadata.bytes", () -> with(1, new TreeSet<>(), metadata(256, 1_024)));
     assertLimit("instance.metadata.key", () -> meta("", "x"));
-    assertLimit("instance.metadata.key", () -> meta("k".repeat(129), "x"));
-    assertLimit("instance.metadata.value", () -> meta("k", "x".repeat(1_025)));
     assertLimit("instance.ttl", () -> new Presence.Lease(1_999));
     assertLimit("instance.ttl", () -> new Presence.Lease(86_400_001));
 
@@ -132,12 +130,12 @@ class InstanceTest {
     assertEquals("namespace", field(() -> new InstanceKey(name, "s", "i")));
     assertEquals("service", field(() -> new InstanceKey("n", name, "i")));
     assertEquals("id", field(() -> new InstanceKey("n", "s", name)));
-    assertEquals("id", field(() -> new InstanceKey("n", "s", "x".repeat(256))));
+    assertEquals("id", field(() -> new InstanceKey("n", "s", "x".repeat(1_025))));
   }
 
   @Test
   void takesTheLongestNames() {
-    InstanceKey key = new InstanceKey("n".repeat(128), "s".repeat(255), "i".repeat(255));
+    InstanceKey key = new InstanceKey("n".repeat(128), "s".repeat(1_024), "i".repeat(1_024));
     assertTrue(Lifetime.owner(key).length() <= 256);
     assertEquals(4, key.path().depth());
   }

@@ -17,7 +17,8 @@ class OverrideReaperTest extends LeaseWorld {
     register(1, 3, "");
     List<InstanceKey> keys =
         Stream.of("i1", "i2", "i3").map(id -> new InstanceKey("default", SERVICE, id)).toList();
-    keys.forEach(key -> InstanceOverrides.edit(ledger, key, new Disable()).join());
+    keys.forEach(
+        key -> InstanceOverrides.edit(ledger, InstanceLimits.DEFAULT, key, new Disable()).join());
     lead();
     var reaper = new OverrideReaper(ledger);
     reaper.begin(new Tenure(ledger.local().tree().find(Tenure.PATH).stat().modifiedRevision()));

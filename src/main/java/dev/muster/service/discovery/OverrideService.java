@@ -5,6 +5,7 @@ import dev.muster.core.State;
 import dev.muster.discovery.Discovery;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.InstanceLimits;
 import dev.muster.discovery.InstanceOverrides;
 import dev.muster.discovery.Presence;
 import dev.muster.discovery.Registration;
@@ -30,8 +31,10 @@ import java.util.stream.Collectors;
 public class OverrideService {
   private final Ledger ledger;
   private final Discovery discovery;
+  private final InstanceLimits limits;
 
-  OverrideService(Ledger ledger, Discovery discovery) {
+  OverrideService(Ledger ledger, Discovery discovery, InstanceLimits limits) {
+    this.limits = limits;
     this.ledger = ledger;
     this.discovery = discovery;
   }
@@ -49,7 +52,7 @@ public class OverrideService {
             () ->
                 CompletableFuture.allOf(
                     keys.stream()
-                        .map(key -> InstanceOverrides.edit(ledger, key, edit))
+                        .map(key -> InstanceOverrides.edit(ledger, limits, key, edit))
                         .toArray(CompletableFuture[]::new)),
             done -> Versioned.at(ledger.local().revision(), service));
   }
@@ -93,7 +96,9 @@ public class OverrideService {
         () -> {
           Map<String, String> override = InstanceOverrides.find(ledger.local(), key);
           return discovery
-              .register(key, new Registration(instance.with(override), presence))
+              .register(
+                  key,
+                  new Registration(instance.with(override), presence).with(instance.safeguards()))
               .thenApply(
                   done ->
                       override.equals(InstanceOverrides.find(ledger.local(), key)) ? done : null);

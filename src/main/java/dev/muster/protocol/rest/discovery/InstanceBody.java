@@ -47,7 +47,8 @@ public record InstanceBody(
             implementation = InstanceSchemas.InstanceTag[].class,
             maxItems = DiscoveryLimits.TAGS_MAX)
         @Nullable List<String> tags,
-    @Schema(maxProperties = DiscoveryLimits.METADATA_MAX) @Nullable Map<String, String> metadata,
+    @Schema(maxProperties = DiscoveryLimits.INSTANCE_METADATA_MAX)
+        @Nullable Map<String, String> metadata,
     @Schema(implementation = InstanceSchemas.Check[].class, maxItems = CheckLimits.CHECKS_MAX)
         @Nullable JsonNode checks,
     @Min(DiscoveryLimits.TTL_MILLIS_MIN / 1_000) @Max(DiscoveryLimits.TTL_MILLIS_MAX / 1_000)
@@ -71,10 +72,13 @@ public record InstanceBody(
     List<String> sentTags = withoutNulls("tags", tags);
     // Duplicates count towards the limit.
     Limits.between("instance.tags", sentTags.size(), 0, DiscoveryLimits.TAGS_MAX, "");
+    int main = port == null && !named.isEmpty() ? named.get(0).number() : required("port", port);
+    // Only other products' clients register without a port.
+    Limits.between("instance.port", main, DiscoveryLimits.PORT_MIN, DiscoveryLimits.PORT_MAX, "");
     var instance =
         new Instance(
             address,
-            port == null && !named.isEmpty() ? named.get(0).number() : required("port", port),
+            main,
             named,
             weight == null ? DiscoveryLimits.WEIGHT_DEFAULT : wholeWeight("weight", weight),
             zone,

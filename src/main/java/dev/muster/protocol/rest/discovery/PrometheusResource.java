@@ -68,10 +68,14 @@ public class PrometheusResource {
       scanned += service.size();
       checkLimit(scanned, RequestLimits.PROMETHEUS_INSTANCES_MAX, "instances");
       for (InstanceView instance : service.select(selection).toList()) {
+        var target = PrometheusTarget.of(service, instance, selection.port());
+        if (target == null) {
+          continue;
+        }
         if (out.size() > 1) {
           out.write(',');
         }
-        out.writeBytes(Json.encode(PrometheusTarget.of(service, instance, selection.port())));
+        out.writeBytes(Json.encode(target));
         checkLimit(out.size(), RequestLimits.PROMETHEUS_BYTES_MAX, "bytes");
       }
     }

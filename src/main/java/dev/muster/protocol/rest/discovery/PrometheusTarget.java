@@ -16,10 +16,17 @@ public record PrometheusTarget(List<String> targets, Map<String, String> labels)
   /** Prometheus drops the whole list if a label name has one of these characters. */
   private static final Pattern INVALID = Pattern.compile("[^A-Za-z0-9_]");
 
-  /** Uses the requested port, else the one named {@code metrics}, else the main port. */
-  static PrometheusTarget of(ServiceView service, InstanceView view, @Nullable String portName) {
+  /**
+   * Uses the requested port, else the one named {@code metrics}, else the main port. Returns null
+   * if that is 0.
+   */
+  static @Nullable PrometheusTarget of(
+      ServiceView service, InstanceView view, @Nullable String portName) {
     Instance instance = view.instance();
     Integer port = instance.port(portName == null ? "metrics" : portName);
+    if (port == null && instance.port() == 0) {
+      return null;
+    }
     String host =
         instance.address().contains(":") ? "[" + instance.address() + "]" : instance.address();
     var target =

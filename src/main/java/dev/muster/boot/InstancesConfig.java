@@ -1,0 +1,21 @@
+package dev.muster.boot;
+
+import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.InstanceLimits;
+import io.smallrye.config.ConfigMapping;
+import io.smallrye.config.WithDefault;
+
+/** The limits of a registration. */
+@ConfigMapping(prefix = "muster.instances")
+public interface InstancesConfig {
+  /** Of a service name or an instance id. */
+  @WithDefault("" + DiscoveryLimits.NAME_LENGTH_MAX)
+  int nameLength();
+
+  @WithDefault("" + InstanceLimits.METADATA_ENTRIES_DEFAULT)
+  int metadataEntries();
+
+  /** Of all keys and values. */
+  @WithDefault("" + InstanceLimits.METADATA_BYTES_DEFAULT)
+  int metadataBytes();
+}
