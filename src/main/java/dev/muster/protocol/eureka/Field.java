@@ -9,9 +9,9 @@ enum Field {
   IP_ADDRESS("ipAddr"),
   STATUS("status"),
   OVERRIDE("overriddenStatus"),
-  PORT("port", Syntax.INT),
+  PORT("port", Syntax.SIGNED),
   PORT_ENABLED("port.enabled", Syntax.BOOLEAN),
-  SECURE_PORT("securePort", Syntax.INT),
+  SECURE_PORT("securePort", Syntax.SIGNED),
   SECURE_PORT_ENABLED("securePort.enabled", Syntax.BOOLEAN),
   COUNTRY_ID("countryId", Syntax.INT),
   DATA_CENTER("dataCenterInfo.name", Syntax.DATA_CENTER),
@@ -31,6 +31,7 @@ enum Field {
   enum Syntax {
     TEXT("(?s).+", "text"),
     INT("\\d{1,9}", "an integer from 0 to 999999999"),
+    SIGNED("-?\\d{1,9}", "an integer"),
     LONG("\\d{1,18}", "a non-negative integer"),
     BOOLEAN("(?i)true|false", "true or false"),
     DATA_CENTER("MyOwn|Amazon|Netflix", "MyOwn, Amazon or Netflix");

@@ -1,9 +1,10 @@
 package dev.muster.protocol.eureka;
 
 import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.Instance;
 import dev.muster.discovery.InstanceKey;
-import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.discovery.InstanceLimits;
 import dev.muster.discovery.Port;
 import dev.muster.service.discovery.InstanceView;
 import java.nio.charset.StandardCharsets;
@@ -27,21 +28,28 @@ import org.jspecify.annotations.Nullable;
  */
 final class InstanceMapping {
   private static final Pattern WEIGHT = Pattern.compile("[1-9]\\d{0,8}");
+  private static final String AVAILABILITY_ZONE = "availability-zone";
   private static final String DATA_CENTER_PREFIX = "eureka.dataCenterInfo.metadata.";
+
+  /**
+   * Marks the metadata {@code secure=true} as added for other protocols, not sent by the client.
+   */
+  private static final String SECURE_ADDED = "eureka.secureAdded";
 
   private InstanceMapping() {}
 
   static String service(String app) {
-    return app.toLowerCase(Locale.ROOT);
+    return ForeignNames.escape(app.toLowerCase(Locale.ROOT));
   }
 
   static String app(String service) {
-    return service.toUpperCase(Locale.ROOT);
+    return ForeignNames.unescape(service).toUpperCase(Locale.ROOT);
   }
 
   /** Returns the id itself or, if Muster does not allow it, a UUID derived from it. */
   static String id(String instanceId) {
     return DiscoveryLimits.isName(instanceId)
+            && instanceId.length() <= InstanceLimits.BASELINE_NAME_LENGTH
         ? instanceId
         : UUID.nameUUIDFromBytes(instanceId.getBytes(StandardCharsets.UTF_8)).toString();
   }
@@ -49,8 +57,8 @@ final class InstanceMapping {
   static Instance toMuster(InstanceKey key, InstanceInfo info, @Nullable Long ttlMillis) {
     SortedMap<String, String> metadata = new TreeMap<>(info.metadata());
     metadata.keySet().removeIf(InstanceMapping::isReserved);
-    if (info.flag(Field.SECURE_PORT_ENABLED)) {
-      metadata.putIfAbsent("secure", "true");
+    if (info.flag(Field.SECURE_PORT_ENABLED) && metadata.putIfAbsent("secure", "true") == null) {
+      metadata.put(SECURE_ADDED, "true");
     }
     Map<Field, String> derived =
         derive(key.service(), key.id(), instance(info, metadata), ttlMillis);
@@ -90,8 +98,11 @@ final class InstanceMapping {
               }
             });
     dataCenter.keySet().removeAll(Set.of("", InstanceInfo.TYPE_MARKER));
+    if (instance.metadata().containsKey(SECURE_ADDED)) {
+      metadata.remove("secure");
+    }
     // Spring Cloud LoadBalancer reads the zone and the weight from metadata.
-    if (instance.zone() != null) {
+    if (instance.zone() != null && !instance.zone().equals(dataCenter.get(AVAILABILITY_ZONE))) {
       metadata.putIfAbsent("zone", instance.zone());
     }
     if (instance.version() != null) {
@@ -105,6 +116,7 @@ final class InstanceMapping {
 
   private static boolean isReserved(String key) {
     return key.equals(InstanceInfo.TYPE_MARKER)
+        || key.equals(SECURE_ADDED)
         || key.startsWith(DATA_CENTER_PREFIX)
         || Arrays.stream(Field.values()).anyMatch(field -> field.metadataKey.equals(key));
   }
@@ -133,10 +145,10 @@ final class InstanceMapping {
   }
 
   private static Instance instance(InstanceInfo info, SortedMap<String, String> metadata) {
-    int port = info.number(Field.PORT);
+    int port = port(info, Field.PORT);
     List<Port> ports = new ArrayList<>();
-    if (info.flag(Field.SECURE_PORT_ENABLED)) {
-      int secure = info.number(Field.SECURE_PORT);
+    int secure = port(info, Field.SECURE_PORT);
+    if (info.flag(Field.SECURE_PORT_ENABLED) && secure != 0) {
       ports.add(new Port("https", secure, "https"));
       if (info.flag(Field.PORT_ENABLED) && port != secure && port != 0) {
         ports.add(new Port("http", port, "http"));
@@ -144,30 +156,24 @@ final class InstanceMapping {
       port = secure;
     }
     String zone =
-        metadata.getOrDefault("zone", info.dataCenter().getOrDefault("availability-zone", ""));
+        metadata.getOrDefault("zone", info.dataCenter().getOrDefault(AVAILABILITY_ZONE, ""));
     String version = metadata.getOrDefault("version", "");
-    boolean hasVersion =
-        !version.isEmpty()
-            && version.getBytes(StandardCharsets.UTF_8).length <= DiscoveryLimits.VERSION_BYTES_MAX;
     return new Instance(
-        address(info, port),
+        Instance.usableAddress(info.text(Field.IP_ADDRESS), info.text(Field.HOST_NAME)),
         port,
         ports,
         weight(metadata),
         Instance.isPlace(zone) ? zone : null,
         null,
-        hasVersion ? version : null,
+        Instance.isVersion(version) ? version : null,
         Collections.emptySortedSet(),
         metadata);
   }
 
-  /** Prefers the IP address, but some clients send a wildcard or scoped one. */
-  private static String address(InstanceInfo info, int port) {
-    try {
-      return Instance.of(info.text(Field.IP_ADDRESS), port).address();
-    } catch (InvalidInstanceException unusable) {
-      return info.text(Field.HOST_NAME);
-    }
+  /** Returns 0 for a number that is not a port, such as the -1 of a Spring app without a server. */
+  private static int port(InstanceInfo info, Field field) {
+    int port = info.number(field);
+    return port < 0 || port > DiscoveryLimits.PORT_MAX ? 0 : port;
   }
 
   private static int weight(Map<String, String> metadata) {

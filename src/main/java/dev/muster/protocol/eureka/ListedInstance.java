@@ -35,13 +35,10 @@ record ListedInstance(
 
   static ListedInstance of(String service, InstanceView view) {
     InstanceInfo info = InstanceMapping.toEureka(service, view);
-    Status status = info.status(Field.STATUS);
-    Status override = info.status(Field.OVERRIDE);
-    if (view.isDrained() || view.instance().weight() == 0) {
-      override =
-          override == Status.DOWN || override == Status.STARTING ? override : Status.OUT_OF_SERVICE;
-      status = status == Status.UP ? override : status;
-    } else {
+    var rules = StatusRules.of(info, view.isDrained() || view.instance().weight() == 0);
+    Status status = rules.listed();
+    Status override = rules.override();
+    if (!rules.isDraining()) {
       status = status == Status.UP && !view.acceptsTraffic() ? Status.DOWN : status;
       // Stork routes to an instance with the override UP, whatever its status is.
       override = override == Status.UP && status == Status.UP ? Status.UP : Status.UNKNOWN;

@@ -147,9 +147,11 @@ class Queries {
   }
 
   private static Stream<ServiceView> named(ServiceSet services, @Nullable String app) {
+    String name = app == null ? null : InstanceMapping.service(app);
     return services.services().stream()
         .filter(
-            service -> (app == null || service.name().equalsIgnoreCase(app)) && service.size() > 0);
+            service ->
+                (name == null || service.name().equalsIgnoreCase(name)) && service.size() > 0);
   }
 
   private byte[] cached(Exchange exchange, Object source, Supplier<byte[]> json) {

@@ -9,6 +9,7 @@ import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.InstanceStatus;
 import dev.muster.discovery.Presence;
 import dev.muster.discovery.Registration;
+import dev.muster.discovery.Safeguards;
 import dev.muster.discovery.check.CheckLimits;
 import dev.muster.discovery.check.CheckSpec;
 import dev.muster.discovery.check.CheckTerms;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /** The endpoints that change instances. A reported status is health, and an override is a drain. */
 @Singleton
 class Registrations {
-  private static final int BODY_BYTES_MAX = 64 << 10;
+  private static final int BODY_BYTES_MAX = 512 << 10;
 
   /** Clients that send no heartbeats, such as Stork, declare a renewal interval above this. */
   private static final int RENEWAL_SECONDS_MAX = 3_600;
@@ -50,10 +51,13 @@ class Registrations {
 
   private final RegistrationService registrations;
   private final InstanceUpdateService updates;
+  private final Safeguards safeguards;
 
-  Registrations(RegistrationService registrations, InstanceUpdateService updates) {
+  Registrations(
+      RegistrationService registrations, InstanceUpdateService updates, EurekaConfig config) {
     this.registrations = registrations;
     this.updates = updates;
+    this.safeguards = config.safeguards();
   }
 
   Uni<HttpResult> register(Exchange exchange) {
@@ -75,33 +79,29 @@ class Registrations {
 
   private Update register(InstanceKey key, InstanceInfo sent, @Nullable InstanceView current) {
     if (current == null) {
-      Status override = sent.status(Field.OVERRIDE);
-      return store(
-          key,
-          sent.with(Field.OVERRIDE, override),
-          override != Status.UP && override != Status.UNKNOWN);
+      return store(key, sent, StatusRules.of(sent));
     }
     InstanceInfo stored = InstanceMapping.toEureka(key.service(), current);
-    Status override = stored.status(Field.OVERRIDE);
-    InstanceInfo newest =
-        sent.isOlderThan(stored.dirtyMillis()) ? stored : sent.with(Field.OVERRIDE, override);
-    boolean forcedUp =
-        override == Status.UP && newest.status(Field.STATUS) == Status.OUT_OF_SERVICE;
-    return store(
-        key, forcedUp ? newest.with(Field.STATUS, Status.UP) : newest, isDraining(current));
+    StatusRules rules = rules(current, stored);
+    return sent.isOlderThan(stored.dirtyMillis())
+        ? store(key, stored, rules)
+        : store(key, sent, rules.register(sent));
   }
 
-  /** Renews the lease. A 404 makes the client send its registration again. */
+  /** Renews the lease. A 404 makes the client send its registration, and so its status, again. */
   Uni<HttpResult> heartbeat(Exchange exchange) {
     InstanceKey key = key(exchange);
     long dirtyMillis = exchange.number("lastDirtyTimestamp", 0);
     return updates
         .renew(exchange.call(), key)
         .map(
-            renewed ->
-                InstanceMapping.toEureka(key.service(), renewed.get()).isOlderThan(dirtyMillis)
-                    ? HttpResult.of(404)
-                    : OK);
+            renewed -> {
+              InstanceInfo stored = InstanceMapping.toEureka(key.service(), renewed.get());
+              return stored.isOlderThan(dirtyMillis)
+                      || rules(renewed.get(), stored).listed() == Status.UNKNOWN
+                  ? HttpResult.of(404)
+                  : OK;
+            });
   }
 
   Uni<HttpResult> cancel(Exchange exchange) {
@@ -110,37 +110,35 @@ class Registrations {
 
   Uni<HttpResult> setOverride(Exchange exchange) {
     Status value = status(exchange.required("value"));
-    return override(
-        exchange, value, value == Status.UP ? Status.UP : Status.UNKNOWN, value != Status.UP);
+    boolean draining = value != Status.UP && value != Status.UNKNOWN;
+    return override(exchange, draining, (stored, rules) -> rules.setOverride(value));
   }
 
   Uni<HttpResult> removeOverride(Exchange exchange) {
+    Status value = status(exchange.parameter("value", Status.UNKNOWN.name()));
+    // A client without heartbeats would never report its status again.
     return override(
         exchange,
-        Status.UNKNOWN,
-        status(exchange.parameter("value", Status.UNKNOWN.name())),
-        false);
+        false,
+        (stored, rules) ->
+            rules.removeOverride(
+                value == Status.UNKNOWN && !sendsHeartbeats(stored) ? rules.own() : value));
   }
 
-  /** Sets the override and, unless {@code reported} is unknown, the instance's own status. */
+  /** Changes an override. For an instance of another protocol, only starts or cancels a drain. */
   private Uni<HttpResult> override(
-      Exchange exchange, Status override, Status reported, boolean draining) {
+      Exchange exchange,
+      boolean draining,
+      BiFunction<InstanceInfo, StatusRules, StatusRules> change) {
     InstanceKey key = key(exchange);
     return edit(
         exchange,
         draining ? Action.DRAIN_PUT : Action.DRAIN_DELETE,
         key,
-        (current, stored) -> {
-          if (!stored.isFromEureka()) {
-            return new Update.Drain(draining);
-          }
-          boolean hasNoOverride =
-              !isDraining(current) && stored.status(Field.OVERRIDE) != Status.UP;
-          boolean keepsStatus =
-              reported == Status.UNKNOWN || (override == Status.UNKNOWN && hasNoOverride);
-          InstanceInfo changed = stored.with(Field.OVERRIDE, override);
-          return store(key, keepsStatus ? changed : changed.with(Field.STATUS, reported), draining);
-        });
+        (current, stored) ->
+            stored.isFromEureka()
+                ? store(key, stored, change.apply(stored, rules(current, stored)))
+                : new Update.Drain(draining));
   }
 
   Uni<HttpResult> updateMetadata(Exchange exchange) {
@@ -157,7 +155,7 @@ class Registrations {
                 ErrorCode.BAD_REQUEST,
                 "The instance registered through another protocol. Change its metadata there.");
           }
-          return store(key, stored.plusMetadata(entries), isDraining(current));
+          return store(key, stored.plusMetadata(entries), rules(current, stored));
         });
   }
 
@@ -180,14 +178,16 @@ class Registrations {
         .replaceWith(OK);
   }
 
-  private Update store(InstanceKey key, InstanceInfo info, boolean draining) {
-    Status status = info.status(Field.STATUS);
+  private Update store(InstanceKey key, InstanceInfo registration, StatusRules rules) {
+    InstanceInfo info = rules.applyTo(registration);
+    Status status = rules.own();
     var declared =
         new DeclaredStatus(
             status == Status.UP ? Health.PASSING : Health.CRITICAL,
             "Eureka status " + status,
-            draining);
-    return new Update.Store(probed(key, info).orElseGet(() -> leased(key, info)), declared);
+            rules.isDraining());
+    return new Update.Store(
+        probed(key, info).orElseGet(() -> leased(key, info)).with(safeguards), declared);
   }
 
   private static long ttlMillis(InstanceInfo info) {
@@ -207,7 +207,7 @@ class Registrations {
     String url =
         info.fields()
             .getOrDefault(Field.HEALTH_CHECK_URL, info.text(Field.SECURE_HEALTH_CHECK_URL));
-    if (url.isEmpty() || info.number(Field.RENEWAL_SECONDS) <= RENEWAL_SECONDS_MAX) {
+    if (url.isEmpty() || sendsHeartbeats(info)) {
       return Optional.empty();
     }
     Instance instance = InstanceMapping.toMuster(key, info, null);
@@ -261,8 +261,12 @@ class Registrations {
             tls ? new TlsTerms(false, null, null) : null));
   }
 
-  private static boolean isDraining(InstanceView instance) {
-    return instance.status().drainingSinceMillis() != null;
+  private static boolean sendsHeartbeats(InstanceInfo info) {
+    return info.number(Field.RENEWAL_SECONDS) <= RENEWAL_SECONDS_MAX;
+  }
+
+  private static StatusRules rules(InstanceView instance, InstanceInfo stored) {
+    return StatusRules.of(stored, instance.status().drainingSinceMillis() != null);
   }
 
   private static Status status(String value) {

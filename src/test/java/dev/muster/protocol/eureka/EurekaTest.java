@@ -3,18 +3,30 @@ package dev.muster.protocol.eureka;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.core.Command;
+import dev.muster.core.Feature;
+import dev.muster.ledger.Ledger;
 import dev.muster.protocol.rest.Http;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
+import io.vertx.core.json.Json;
+import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
 class EurekaTest {
   private static final String XML = "application/xml";
+
+  @Inject Ledger ledger;
+
   private EurekaApi eureka;
 
   @BeforeEach
@@ -54,6 +66,7 @@ class EurekaTest {
     assertEquals(
         List.of("8443", "[https, http]", "[8443, 8080]", "true"),
         values(stored(), "port", "ports.name", "ports.port", "metadata.secure"));
+    assertEquals(Map.of(), eureka.instance("a").getMap("metadata"));
   }
 
   @Test
@@ -87,6 +100,42 @@ class EurekaTest {
     eureka.send(200, "PUT", "apps/CART/" + id, "");
     eureka.send(200, "DELETE", "apps/CART/" + id, "");
     assertEquals("", eureka.send(404, "PUT", "apps/CART/" + id, ""));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, -1, 70_000})
+  void admitsWhatEurekaAdmits(int port) {
+    ledger.submit(new Command.EnableFeature(Feature.EXTENDED_CATALOG)).join();
+    Map<String, String> metadata =
+        new TreeMap<>(Map.of("long", "x".repeat(2_048), "version", "a\nb"));
+    IntStream.range(0, 70).forEach(i -> metadata.put("k" + i, "v"));
+    String members =
+        "'app':'MY APP','hostName':'my pc','ipAddr':'0.0.0.0','port':%d,'metadata':%s"
+            .formatted(port, Json.encode(metadata));
+    eureka.send(204, "POST", "apps/MY%20APP", EurekaApi.registration("a", members));
+    eureka.send(200, "PUT", "apps/MY%20APP/a", "");
+    JsonPath listed = eureka.get("apps/my%20app").setRootPath("application.instance[0]");
+    assertEquals(
+        List.of("MY APP", "my pc", "0.0.0.0"), values(listed, "app", "hostName", "ipAddr"));
+    assertEquals(port, listed.getMap("port").get("$"));
+    assertEquals(metadata, listed.getMap("metadata"));
+    assertEquals(
+        List.of("unknown.invalid", "0"),
+        values(eureka.rest("GET", "my$20app/instances/a", ""), "address", "port"));
+    assertEquals(
+        List.of(),
+        eureka.api("GET", "/prometheus/sd?namespace=" + eureka.namespace(), "").getList(""));
+  }
+
+  @Test
+  void removingAnOverrideAsksTheClientForItsStatus() {
+    eureka.register("a", "'status':'DOWN'");
+    eureka.send(200, "PUT", "apps/CART/a/status?value=UP", "");
+    eureka.send(200, "DELETE", "apps/CART/a/status", "");
+    assertStatus("UNKNOWN", "UNKNOWN");
+    eureka.send(404, "PUT", "apps/CART/a", "");
+    eureka.register("a", "'status':'DOWN'");
+    assertStatus("DOWN", "UNKNOWN");
   }
 
   @Test
@@ -180,8 +229,6 @@ class EurekaTest {
             "'hostName':null",
             "hostName",
             "'port':{'$':'x'}",
-            "port",
-            "'port':70000",
             "port",
             "'metadata':{'a':[]}",
             "metadata",
