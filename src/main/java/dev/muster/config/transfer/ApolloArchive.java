@@ -97,6 +97,11 @@ final class ApolloArchive {
 
   private static void add(Bundle.Builder bundle, String path, String[] parts, byte[] content) {
     String name = parts[0] + '/' + ApolloNames.inCluster(parts[1], parts[2]);
+    if (ApolloItems.isEmpty(path, content)) {
+      // An empty item would hide the default cluster's values, or the public namespace's.
+      bundle.skip(path, "has no items, as Apollo exports a namespace that was never released");
+      return;
+    }
     byte[] text;
     try {
       text = ApolloItems.text(path, content);

@@ -71,6 +71,12 @@ final class ApolloItems {
         : content;
   }
 
+  /** Returns whether the file is blank or an empty list. In a JSON file, that may be the text. */
+  static boolean isEmpty(String file, byte[] content) {
+    String text = new String(content, StandardCharsets.UTF_8).strip();
+    return text.isEmpty() || (!file.endsWith(".json") && text.matches("\\[\\s*]"));
+  }
+
   static boolean beginsAsItems(byte[] content) {
     int bracket = skipWhite(content, 0);
     if (bracket == content.length || content[bracket] != '[') {

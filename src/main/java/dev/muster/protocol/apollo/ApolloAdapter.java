@@ -65,6 +65,7 @@ public class ApolloAdapter extends HttpAdapter {
             file(release -> json(release.configurations())))
         .get("configfiles/raw/" + NAMESPACE, Action.READ, file(ApolloAdapter::raw))
         .get("notifications/v2", Action.READ, this::notifications)
+        .get("notifications", Action.READ, this::notification)
         // Clients do not sign this request.
         .unauthenticated(HttpMethod.GET, META, Action.BROWSE, this::services);
   }
@@ -142,18 +143,27 @@ public class ApolloAdapter extends HttpAdapter {
   }
 
   private Uni<HttpResult> notifications(Exchange exchange) {
+    return poll(exchange, Notifications.decode(exchange), Notifications::encode);
+  }
+
+  /** The first version of the long poll, which watches one namespace. */
+  private Uni<HttpResult> notification(Exchange exchange) {
+    return poll(
+        exchange,
+        Map.of(
+            exchange.parameter("namespace", "application"), exchange.number("notificationId", -1)),
+        changed -> Notifications.encode(changed).get(0));
+  }
+
+  private Uni<HttpResult> poll(
+      Exchange exchange, Map<String, Long> ids, Function<Map<String, Long>, Object> body) {
     AppScope scope =
         AppScope.of(exchange, exchange.required("appId"), exchange.required("cluster"));
     Map<String, Watch> watches = new LinkedHashMap<>();
-    Notifications.decode(exchange)
-        .forEach((name, id) -> watches.put(name, new Watch(scope.locate(name), id)));
+    ids.forEach((name, id) -> watches.put(name, new Watch(scope.locate(name), id)));
     return items
         .await(exchange.call(), exchange.namespace(), watches, POLL_TIMEOUT)
-        .map(
-            result ->
-                result.isUnchanged()
-                    ? HttpResult.of(304)
-                    : json(Notifications.encode(result.get())));
+        .map(result -> result.isUnchanged() ? HttpResult.of(304) : json(body.apply(result.get())));
   }
 
   private Uni<HttpResult> services(Exchange exchange) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Where a client's Apollo namespaces are looked up.
+ * Where a client's Apollo namespaces are looked up. As in Apollo on MySQL, names ignore case.
  *
  * @param clusters in order of preference: the client's own, its data center's, the default
  */
@@ -33,7 +33,7 @@ record AppScope(String app, List<String> clusters) {
             exchange.parameter("label", "")));
     List<String> clusters =
         new ArrayList<>(List.of(segment("cluster", cluster), segment("dataCenter", dataCenter)));
-    clusters.removeAll(List.of("", ApolloNames.DEFAULT_CLUSTER));
+    clusters.removeIf(name -> name.isEmpty() || name.equalsIgnoreCase(ApolloNames.DEFAULT_CLUSTER));
     clusters.add(ApolloNames.DEFAULT_CLUSTER);
     return new AppScope(segment("appId", app), clusters);
   }
@@ -43,10 +43,10 @@ record AppScope(String app, List<String> clusters) {
     String file = ApolloNames.file(segment("namespace", namespace));
     List<String> names =
         clusters.stream().map(cluster -> ApolloNames.inCluster(cluster, file)).toList();
-    Fallback own = Fallback.of(names.stream().map(name -> app + "/" + name).toList());
-    return file.equals(ApolloNames.file("application"))
+    Fallback own = new Fallback(names.stream().map(name -> app + "/" + name).toList(), null, true);
+    return file.equalsIgnoreCase(ApolloNames.file("application"))
         ? List.of(own)
-        : List.of(new Fallback(names, ApolloNames.owner(file)), own);
+        : List.of(new Fallback(names, ApolloNames.owner(file), true), own);
   }
 
   /** Returns the cluster that an item belongs to, unless it is another application's. */
@@ -54,9 +54,12 @@ record AppScope(String app, List<String> clusters) {
     return clusters.stream()
         .filter(
             cluster ->
-                item.equals(
+                item.equalsIgnoreCase(
                     app + "/" + ApolloNames.inCluster(cluster, ApolloNames.file(namespace))))
-        .findFirst();
+        .findFirst()
+        .map(
+            cluster ->
+                cluster.equals(ApolloNames.DEFAULT_CLUSTER) ? cluster : item.split("/", 3)[1]);
   }
 
   private static String segment(String parameter, String value) {

@@ -9,13 +9,20 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** The access key signature of a request: an HMAC-SHA1 of its timestamp, path and query. */
-record RequestSignature(String app, String signedText, String signature) {
+/**
+ * The access key signature of a request: an HMAC-SHA1 of its timestamp, path and query. The Java
+ * client signs the whole path, and the Python client the part below the base path.
+ */
+record RequestSignature(String app, List<String> signedTexts, String signature) {
   static final String SCHEME = "Apollo ";
 
+  private static final Pattern BASE_PATH = Pattern.compile("^(/ns/[^/]+)?/apollo");
   private static final String ALGORITHM = "HmacSHA1";
   private static final long CLOCK_SKEW_MILLIS_MAX = 60_000;
 
@@ -34,13 +41,20 @@ record RequestSignature(String app, String signedText, String signature) {
           "The Timestamp header must be within one minute of the server's clock.");
     }
     String query = exchange.context().request().query();
-    String target =
-        HttpCalls.originalPath(exchange.context())
-            + (query == null || query.isEmpty() ? "" : "?" + query);
-    return new RequestSignature(parts[0], timestamp + "\n" + target, parts[1]);
+    String suffix = query == null || query.isEmpty() ? "" : "?" + query;
+    String path = HttpCalls.originalPath(exchange.context());
+    String relative = BASE_PATH.matcher(exchange.context().request().path()).replaceFirst("");
+    return new RequestSignature(
+        parts[0],
+        Stream.of(path, relative).map(signed -> timestamp + "\n" + signed + suffix).toList(),
+        parts[1]);
   }
 
   boolean isMadeWith(byte[] key) {
+    return signedTexts.stream().anyMatch(text -> signs(key, text));
+  }
+
+  private boolean signs(byte[] key, String signedText) {
     try {
       Mac mac = Mac.getInstance(ALGORITHM);
       mac.init(new SecretKeySpec(key, ALGORITHM));

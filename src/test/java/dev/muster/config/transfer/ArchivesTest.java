@@ -414,8 +414,13 @@ class ArchivesTest {
         a\\ b=
         """);
     assertItem(bundle, "shop/logging.yml", "application/yaml", "b: 2\n");
-    assertItem(bundle, "shop/empty.properties", "text/x-java-properties", "");
-    assertItem(bundle, "shop/none.yml", "application/yaml", "");
+    assertEquals(
+        List.of(
+            "shop/application.properties",
+            "shop/list.json",
+            "shop/logging.yml",
+            "shop/old.properties"),
+        List.copyOf(bundle.items().keySet()));
     assertItem(bundle, "shop/list.json", "application/json", "[{\"key\":\"a\",\"value\":1}]");
     assertItem(bundle, "shop/old.properties", "text/x-java-properties", "[0]=a");
   }

@@ -70,6 +70,48 @@ class ApolloAdapterTest {
   }
 
   @Test
+  void aNamespaceThatWasNeverReleasedFallsBack() throws IOException {
+    importExport(
+        Map.of(
+            "ops/cart/PRO/cart+default+application.properties", "[{\"key\":\"a\",\"value\":\"5\"}]",
+            "ops/cart/PRO/cart+eu+application.properties", "[]",
+            "infra+log.yml.appnamespace.metadata", "{\"isPublic\":true}",
+            "ops/infra/PRO/infra+default+log.yml", "level: info",
+            "ops/infra/PRO/infra+eu+log.yml", "",
+            "ops/cart/PRO/cart+default+log.yml", ""));
+    assertEquals(Map.of("a", "5"), get(CONFIGS).path("configurations"));
+    assertEquals("level: info", get("configs/cart/eu/log.yml").path("configurations.content"));
+  }
+
+  @Test
+  void namesIgnoreCaseUnlessTheExactOneExists() throws Exception {
+    put(ITEM, "a=default");
+    put("cart/EU/application.properties", "a=upper");
+    put("cart/East/application.properties", "a=east");
+    put("apollo-public/OPS.db.properties.owner", "infra");
+    put("infra/OPS.db.properties", "a=public");
+    get("configs/CART/eAST/Application")
+        .then()
+        .body("cluster", equalTo("East"), "configurations.a", equalTo("east"));
+    assertEquals("public", get("configs/cart/DEFAULT/ops.DB").path("configurations.a"));
+    assertEquals("default", get("configs/cart/eas/application").path("configurations.a"));
+
+    put("cart/eu/application.properties", "a=exact");
+    assertEquals("exact", get(CONFIGS).path("configurations.a"));
+    long before = poll(-1).get();
+    given().delete(Http.item(namespace, "cart/eu/application.properties")).then().statusCode(200);
+    assertTrue(poll(before).get() > before);
+    assertEquals("upper", get(CONFIGS).path("configurations.a"));
+  }
+
+  @Test
+  void servesTheFirstVersionOfTheLongPoll() {
+    long revision = put(ITEM, "a=1");
+    assertEquals(
+        revision, get("notifications?appId=cart&cluster=eu").jsonPath().getLong("notificationId"));
+  }
+
+  @Test
   void deletingAClusterItemNotifiesEvenIfTheFallbackHasTheSameRevision() throws Exception {
     importExport(
         Map.of(

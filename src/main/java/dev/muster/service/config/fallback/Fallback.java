@@ -8,13 +8,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param pointer an item whose content names the candidates' folder; null if their names are
  *     complete. If it is missing, no candidate applies.
+ * @param ignoresCase whether a name that does not exist may match in another case
  */
-public record Fallback(List<String> candidates, @Nullable String pointer) {
+public record Fallback(List<String> candidates, @Nullable String pointer, boolean ignoresCase) {
   public Fallback {
     candidates = candidates.stream().distinct().toList();
   }
 
   public static Fallback of(List<String> candidates) {
-    return new Fallback(candidates, null);
+    return new Fallback(candidates, null, false);
   }
 }

@@ -8,22 +8,27 @@ import dev.muster.core.Limits;
 import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
+import dev.muster.namespace.NamespaceNodes;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The items that some fallbacks select in one state. It is the same for every caller. */
 final class Selection {
   private final State state;
   private final String namespace;
-  private final List<String> candidates = new ArrayList<>();
+
+  /** The stored name of each candidate, which may differ from it in case. */
+  private final Map<String, String> candidates = new LinkedHashMap<>();
+
   private final Map<String, Node> items = new LinkedHashMap<>();
   private final StringBuilder fingerprint = new StringBuilder();
   private long version;
@@ -57,25 +62,67 @@ final class Selection {
   @Nullable String deniedTo(Call call) {
     Predicate<String> denied = item -> !call.may(Verb.READ, Addresses.item(namespace, item));
     // A caller who may read no candidate must not learn which of them exist.
-    Collection<String> required =
-        candidates.stream().allMatch(denied) ? candidates : items.keySet();
-    return required.stream().filter(denied).findFirst().orElse(null);
+    Stream<String> required =
+        candidates.values().stream().allMatch(denied)
+            ? Stream.concat(candidates.keySet().stream(), candidates.values().stream())
+            : items.keySet().stream();
+    return required.filter(denied).findFirst().orElse(null);
   }
 
   private void select(Fallback fallback) {
-    String prefix = fallback.pointer() == null ? "" : follow(fallback.pointer());
+    UnaryOperator<String> stored = fallback.ignoresCase() ? this::storedName : name -> name;
+    String prefix = fallback.pointer() == null ? "" : follow(stored.apply(fallback.pointer()));
     if (prefix == null) {
       return;
     }
-    List<String> names = fallback.candidates().stream().map(prefix::concat).toList();
-    candidates.addAll(names);
-    for (String name : names) {
-      Node item = find(name);
+    boolean found = false;
+    for (String candidate : fallback.candidates()) {
+      String name = candidates.computeIfAbsent(prefix + candidate, stored);
+      Node item = found ? null : find(name);
       if (item != null) {
         add(name, item);
-        return;
+        found = true;
       }
     }
+  }
+
+  /** Respells each segment of a name that exists only in another case. */
+  private String storedName(String item) {
+    String[] segments = item.split("/", -1);
+    Node folder = state.tree().find(NamespaceNodes.configs(namespace));
+    for (int i = 0; i < segments.length && folder != null; i++) {
+      if (folder.child(segments[i]) == null) {
+        String other = findIgnoringCase(folder.children(), segments[i], "");
+        if (other != null) {
+          segments[i] = other;
+          // The exact name may have just been deleted.
+          version = Math.max(version, folder.stat().childrenRevision());
+        }
+      }
+      folder = folder.child(segments[i]);
+    }
+    return String.join("/", segments);
+  }
+
+  /** Extends a spelling by one character at a time, so that a large folder is never scanned. */
+  private static @Nullable String findIgnoringCase(
+      NavigableMap<String, Node> children, String name, String spelled) {
+    String first = children.ceilingKey(spelled);
+    if (first == null || !first.startsWith(spelled)) {
+      return null;
+    }
+    if (first.equalsIgnoreCase(name)) {
+      return first;
+    }
+    if (spelled.length() == name.length()) {
+      return null;
+    }
+    char upper = Character.toUpperCase(name.charAt(spelled.length()));
+    char lower = Character.toLowerCase(upper);
+    String found = findIgnoringCase(children, name, spelled + upper);
+    return found != null || lower == upper
+        ? found
+        : findIgnoringCase(children, name, spelled + lower);
   }
 
   private void add(String name, Node item) {
