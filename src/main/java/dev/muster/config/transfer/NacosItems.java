@@ -1,6 +1,8 @@
 package dev.muster.config.transfer;
 
 import dev.muster.config.item.Content;
+import dev.muster.config.schema.ContentValidator;
+import dev.muster.core.Bytes;
 import dev.muster.format.Format;
 import java.util.Locale;
 import java.util.Map;
@@ -38,8 +40,17 @@ public final class NacosItems {
     return path.startsWith("cipher-", path.lastIndexOf('/') + 1);
   }
 
-  /** Returns the media type of a Nacos type. For an unknown type, the name and content decide. */
+  /**
+   * Returns the media type of a Nacos type. For an unknown type, the name and content decide. So
+   * they do for {@code text}, which clients send by default, but then the content need not parse.
+   */
   public static String contentType(String type, String name, byte[] content) {
+    if (type.equals("text")) {
+      var inferred = new Content(ContentTypes.of(name, content), Bytes.wrap(content));
+      return ContentValidator.syntax(name, inferred) == null
+          ? inferred.type()
+          : Content.TYPE_OPAQUE;
+    }
     Format format = FORMATS.get(type);
     if (format != null) {
       return format.contentType();

@@ -2,6 +2,7 @@ package dev.muster.protocol.nacos;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.transfer.NacosItems;
 import dev.muster.core.Bytes;
@@ -21,6 +22,7 @@ import dev.muster.service.config.ContentHashService.ContentHash;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.PublishService;
 import dev.muster.service.config.Tracking;
+import dev.muster.service.namespace.DefaultNamespaces;
 import dev.muster.service.watch.ReadOptions;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
@@ -48,16 +50,19 @@ class ConfigOperations {
   private final PublishService publisher;
   private final ContentHashService hashes;
   private final BatchPollService polls;
+  private final DefaultNamespaces namespaces;
 
   ConfigOperations(
       ConfigService configs,
       PublishService publisher,
       ContentHashService hashes,
-      BatchPollService polls) {
+      BatchPollService polls,
+      DefaultNamespaces namespaces) {
     this.configs = configs;
     this.publisher = publisher;
     this.hashes = hashes;
     this.polls = polls;
+    this.namespaces = namespaces;
   }
 
   record ConfigText(String content, String type, String md5, boolean canary) {
@@ -77,6 +82,8 @@ class ConfigOperations {
     ItemKey key = ConfigId.of(request).key();
     return configs
         .get(call, key, ReadOptions.LOCAL, new Tracking("", true))
+        .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_NAMESPACE))
+        .transform(unknown -> key.notFound())
         .flatMap(
             result -> {
               boolean large = result.get().content().data().length() > Workers.INLINE_BYTES_MAX;
@@ -97,20 +104,25 @@ class ConfigOperations {
           "is not supported. Remove the client's encryption plugin: Muster encrypts cipher- items itself");
     }
     byte[] content = request.required("content").getBytes(UTF_8);
-    // Clients send "text" when the application names no type.
-    String declared = options.text("type").toLowerCase(Locale.ROOT);
-    String type =
-        NacosItems.contentType(declared.equals("text") ? "" : declared, key.name(), content);
+    String declared = options.text("type", "text").toLowerCase(Locale.ROOT);
     var metadata =
         new MetadataChange(
             emptyToNull(options.text("appName")),
             emptyToNull(options.text("desc")),
             null,
             NacosItems.isEncrypted(key.name()) ? true : null);
-    return precondition(call, key, casMd5)
+    return namespaces
+        .ensureIfPermitted(call, key.namespace())
+        .chain(() -> precondition(call, key, casMd5))
         .flatMap(
             condition ->
-                publisher.publish(call, key, type, Bytes.wrap(content), metadata, condition))
+                Workers.run(
+                        content.length > Workers.INLINE_BYTES_MAX,
+                        () -> contentType(call, key, declared, content))
+                    .chain(
+                        type ->
+                            publisher.publish(
+                                call, key, type, Bytes.wrap(content), metadata, condition)))
         .onFailure(NacosErrors.is(ErrorCode.ALREADY_EXISTS))
         .transform(
             exists ->
@@ -127,7 +139,7 @@ class ConfigOperations {
     }
     return publisher
         .delete(call, ConfigId.of(request).key(), new Precondition.None())
-        .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_ITEM))
+        .onFailure(NacosErrors.isAbsent(ErrorCode.UNKNOWN_ITEM))
         .recoverWithNull();
   }
 
@@ -192,6 +204,16 @@ class ConfigOperations {
   private static ServiceException grayRelease(String parameter) {
     return ServiceException.invalidParameter(
         parameter, "is not supported. Use a Muster rollout instead");
+  }
+
+  /**
+   * Parses content only for a caller with a permission on the item. Any other is about to be
+   * denied.
+   */
+  private static String contentType(Call call, ItemKey key, String declared, byte[] content) {
+    return call.may(null, key.address())
+        ? NacosItems.contentType(declared, key.name(), content)
+        : Content.TYPE_DEFAULT;
   }
 
   /** As in Nacos, any hash can create a configuration that does not exist. */

@@ -20,7 +20,9 @@ import jakarta.inject.Singleton;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -35,9 +37,11 @@ class ConfigRoutes {
   private static final long MARGIN_MILLIS = 500;
 
   private final ConfigOperations configs;
+  private final ConfigSearch search;
 
-  ConfigRoutes(ConfigOperations configs) {
+  ConfigRoutes(ConfigOperations configs, ConfigSearch search) {
     this.configs = configs;
+    this.search = search;
   }
 
   void addTo(Routes routes) {
@@ -46,7 +50,9 @@ class ConfigRoutes {
           path, Action.CONFIG_PUT, HttpApi.form(HttpApi.CONFIG_FORM_BYTES_MAX, this::publish));
       routes.delete(path, Action.CONFIG_DELETE, HttpApi.form(this::remove));
     }
-    routes.get("v1/cs/configs", Action.READ, exchange -> get(exchange, ConfigText::content));
+    routes.get("v1/cs/configs", Action.READ, this::getOrSearch);
+    routes.get("v3/admin/cs/config/list", Action.READ, this::search);
+    routes.get("v3/admin/cs/config", Action.READ, this::detail);
     routes.get("v2/cs/config", Action.READ, exchange -> get(exchange, ConfigText::content));
     routes.get("v3/client/cs/config", Action.READ, exchange -> get(exchange, ConfigText::toJson));
     routes.post(
@@ -55,8 +61,41 @@ class ConfigRoutes {
         HttpApi.form(RequestLimits.POLL_BODY_BYTES_MAX, this::listen));
   }
 
+  private Uni<HttpResult> getOrSearch(Exchange exchange) {
+    if (exchange.has("search")) {
+      return search(exchange);
+    }
+    return exchange.has("show") ? detail(exchange) : get(exchange, ConfigText::content);
+  }
+
+  private Uni<HttpResult> search(Exchange exchange) {
+    boolean wildcards = !exchange.parameter("search", "blur").equals("accurate");
+    return HttpApi.respond(
+        exchange, search.search(exchange.call(), Fields.of(exchange), wildcards));
+  }
+
+  private Uni<HttpResult> detail(Exchange exchange) {
+    ConfigId id = ConfigId.of(Fields.of(exchange));
+    return get(
+        exchange,
+        text -> {
+          Map<String, Object> json = new HashMap<>(id.toJson());
+          json.putAll(
+              Map.of(
+                  "groupName",
+                  id.group(),
+                  "content",
+                  text.content(),
+                  "md5",
+                  text.md5(),
+                  "type",
+                  text.type()));
+          return json;
+        });
+  }
+
   private Uni<HttpResult> get(Exchange exchange, Function<ConfigText, Object> body) {
-    for (String mode : List.of("search", "show", "export", "exportV2", "beta")) {
+    for (String mode : List.of("export", "exportV2", "beta")) {
       if (exchange.has(mode)) {
         throw ServiceException.invalidParameter(
             mode, "belongs to the Nacos console, which is not supported");

@@ -6,6 +6,7 @@ import dev.muster.config.delivery.Watchlist;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.Presence;
+import dev.muster.discovery.Safeguards;
 import dev.muster.protocol.nacos.ConfigOperations.ConfigText;
 import dev.muster.protocol.nacos.NamingOperations.InstanceQuery;
 import dev.muster.service.Action;
@@ -16,7 +17,6 @@ import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.discovery.Overridable;
 import dev.muster.service.namespace.DefaultNamespaces;
-import dev.muster.service.watch.ReadOptions;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
@@ -45,6 +45,7 @@ class GrpcRequests {
   private static final Versioned<Map<String, Object>> EMPTY = Versioned.of(Map.of());
 
   private final String defaultNamespace;
+  private final Safeguards safeguards;
   private final DefaultNamespaces namespaces;
   private final ConfigOperations configs;
   private final NamingOperations naming;
@@ -66,6 +67,7 @@ class GrpcRequests {
       NamingOperations naming,
       InstanceWrites writes) {
     this.defaultNamespace = config.namespace();
+    this.safeguards = config.safeguards();
     this.namespaces = namespaces;
     this.configs = configs;
     this.naming = naming;
@@ -76,7 +78,7 @@ class GrpcRequests {
     route("ConfigBatchListen", "ConfigChangeBatchListen", Action.READ, GrpcRequests::listen);
     route("Instance", "Instance", Action.INSTANCE_PUT, this::instance);
     route("PersistentInstance", "Instance", Action.INSTANCE_PUT, this::persistentInstance);
-    route("BatchInstance", "BatchInstance", Action.INSTANCE_PUT, GrpcRequests::batch);
+    route("BatchInstance", "BatchInstance", Action.INSTANCE_PUT, this::batch);
     route("SubscribeService", "SubscribeService", Action.READ, this::subscribe);
     route("ServiceQuery", "QueryService", Action.READ, this::queryService);
     route("ServiceList", "ServiceList", Action.READ, this::listServices);
@@ -139,9 +141,11 @@ class GrpcRequests {
         .recoverWithUni(
             cause -> {
               ServiceException error = Errors.of(cause);
+              // Clients repeat a request only after this type. A registration is safe to repeat.
+              boolean retry = route.action == Action.INSTANCE_PUT && error.status() == UNAVAILABLE;
               return call.about(Address.of("nacos"))
                   .reject(route.action, error)
-                  .replaceWith(failure(route.responseType, id, error));
+                  .replaceWith(failure(retry ? ERROR : route.responseType, id, error));
             });
   }
 
@@ -190,18 +194,23 @@ class GrpcRequests {
         : persistentInstance(request);
   }
 
-  private static Uni<Versioned<Map<String, Object>>> batch(Request request) {
+  private Uni<Versioned<Map<String, Object>>> batch(Request request) {
     return replace(request, request.fields.list("instances", DiscoveryLimits.BULK_MAX));
   }
 
-  private static Uni<Versioned<Map<String, Object>>> replace(
-      Request request, List<Fields> entries) {
+  private Uni<Versioned<Map<String, Object>>> replace(Request request, List<Fields> entries) {
     ServiceId service = ServiceId.of(request.fields);
     Map<InstanceKey, Overridable> instances = new LinkedHashMap<>();
     entries.forEach(
-        entry -> instances.put(NacosInstances.key(service, entry), NacosInstances.decode(entry)));
+        entry ->
+            instances.put(
+                NacosInstances.key(service, entry), NacosInstances.decode(entry, safeguards)));
     return echoType(
-        request, request.connection.lease().replace(request.call, service.key(), instances));
+        request,
+        namespaces
+            .ensureIfPermitted(request.call, service.namespace())
+            .chain(
+                () -> request.connection.lease().replace(request.call, service.key(), instances)));
   }
 
   private Uni<Versioned<Map<String, Object>>> persistentInstance(Request request) {
@@ -232,7 +241,12 @@ class GrpcRequests {
   private Uni<Versioned<Map<String, Object>>> subscribe(Request request) {
     InstanceQuery query = InstanceQuery.of(request.fields);
     if (request.fields.flag("subscribe", false)) {
-      return serviceInfo(query, request.connection.watches().subscribe(request.call, query));
+      // A consumer may start before its provider.
+      return serviceInfo(
+          query,
+          namespaces
+              .ensureIfPermitted(request.call, query.service().namespace())
+              .chain(() -> request.connection.watches().subscribe(request.call, query)));
     }
     request.connection.watches().unsubscribe(query);
     return queryService(request);
@@ -240,7 +254,7 @@ class GrpcRequests {
 
   private Uni<Versioned<Map<String, Object>>> queryService(Request request) {
     InstanceQuery query = InstanceQuery.of(request.fields);
-    return serviceInfo(query, naming.hosts(request.call, query, ReadOptions.LOCAL, null));
+    return serviceInfo(query, naming.hosts(request.call, query));
   }
 
   private static Uni<Versioned<Map<String, Object>>> serviceInfo(

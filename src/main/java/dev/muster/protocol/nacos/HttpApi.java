@@ -20,6 +20,7 @@ final class HttpApi {
   static final int CONFIG_FORM_BYTES_MAX =
       3 * RequestLimits.BODY_BYTES_MAX + RequestLimits.JSON_BODY_BYTES_MAX;
 
+  private static final String FORM_READ = "nacos.formRead";
   private static final Pattern ENVELOPED = Pattern.compile("/nacos/+v[23]/");
 
   private HttpApi() {}
@@ -31,7 +32,16 @@ final class HttpApi {
 
   static Routes.Handler form(int bytesMax, BiFunction<Exchange, Fields, Uni<HttpResult>> handler) {
     return exchange ->
-        exchange.form(bytesMax).chain(() -> handler.apply(exchange, Fields.of(exchange)));
+        readForm(exchange, bytesMax).chain(() -> handler.apply(exchange, Fields.of(exchange)));
+  }
+
+  /** Reads the form, unless it has been read for its credentials. */
+  static Uni<Exchange> readForm(Exchange exchange, int bytesMax) {
+    if (exchange.context().get(FORM_READ) != null) {
+      return Uni.createFrom().item(exchange);
+    }
+    exchange.context().put(FORM_READ, true);
+    return exchange.form(bytesMax);
   }
 
   static Uni<HttpResult> respond(Exchange exchange, Uni<? extends Versioned<?>> read) {

@@ -5,14 +5,17 @@ import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.Instance;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.Presence;
+import dev.muster.discovery.Safeguards;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.Versioned;
 import dev.muster.service.discovery.InstanceUpdateService;
 import dev.muster.service.discovery.InstanceView;
+import dev.muster.service.discovery.Overridable;
 import dev.muster.service.discovery.OverrideService;
 import dev.muster.service.discovery.RegistrationService;
+import dev.muster.service.namespace.DefaultNamespaces;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
@@ -29,19 +32,29 @@ class InstanceWrites {
   private final RegistrationService registrations;
   private final InstanceUpdateService updates;
   private final OverrideService overrides;
+  private final DefaultNamespaces namespaces;
+  private final Safeguards safeguards;
 
   InstanceWrites(
-      RegistrationService registrations, InstanceUpdateService updates, OverrideService overrides) {
+      RegistrationService registrations,
+      InstanceUpdateService updates,
+      OverrideService overrides,
+      DefaultNamespaces namespaces,
+      NacosConfig config) {
     this.registrations = registrations;
     this.updates = updates;
     this.overrides = overrides;
+    this.namespaces = namespaces;
+    this.safeguards = config.safeguards();
   }
 
   /** Registers an instance, which moves it if it was in another cluster. */
   Uni<?> register(Call call, ServiceId service, Fields instance, Presence presence) {
-    return overrides
-        .register(
-            call, NacosInstances.key(service, instance), NacosInstances.decode(instance), presence)
+    InstanceKey key = NacosInstances.key(service, instance);
+    Overridable decoded = NacosInstances.decode(instance, safeguards);
+    return namespaces
+        .ensureIfPermitted(call, service.namespace())
+        .chain(() -> overrides.register(call, key, decoded, presence))
         .call(() -> removeFromOtherClusters(call, service, instance));
   }
 
@@ -147,7 +160,7 @@ class InstanceWrites {
   private Uni<?> remove(Call call, InstanceKey key) {
     return registrations
         .deregister(call, key, null)
-        .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_INSTANCE))
+        .onFailure(NacosErrors.isAbsent(ErrorCode.UNKNOWN_INSTANCE))
         .recoverWithNull();
   }
 }

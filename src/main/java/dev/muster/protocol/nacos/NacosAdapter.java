@@ -2,11 +2,13 @@ package dev.muster.protocol.nacos;
 
 import dev.muster.access.Address;
 import dev.muster.access.Admittance;
+import dev.muster.access.Identity;
 import dev.muster.access.Tokens;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.HttpAdapter;
 import dev.muster.service.Action;
+import dev.muster.service.ErrorCode;
 import dev.muster.service.ServiceException;
 import dev.muster.service.access.SignInService;
 import io.smallrye.mutiny.Uni;
@@ -16,6 +18,7 @@ import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Serves Nacos' HTTP APIs under {@code /nacos}, including the login that gRPC clients use. */
 @Singleton
@@ -32,20 +35,19 @@ class NacosAdapter extends HttpAdapter {
       Admittance admittance,
       SignInService signIns,
       ConfigRoutes configs,
-      NamingRoutes naming) {
+      NamingRoutes naming,
+      ServiceRoutes services,
+      ConsoleRoutes console) {
     super("nacos", "/nacos/", config, support);
     this.admittance = admittance;
     this.signIns = signIns;
     configs.addTo(routes);
     naming.addTo(routes);
+    services.addTo(routes);
+    console.addTo(routes);
     for (String path : List.of("v1/auth/login", "v1/auth/users/login", "v3/auth/user/login")) {
       routes.unauthenticated(HttpMethod.POST, path, Action.SIGN_IN, HttpApi.form(this::login));
     }
-    routes.unauthenticated(
-        HttpMethod.GET,
-        "v1/ns/operator/metrics",
-        Action.BROWSE,
-        exchange -> exchange.constant(HttpApi.ok(exchange, Map.of("status", "UP"))));
   }
 
   @Override
@@ -55,7 +57,22 @@ class NacosAdapter extends HttpAdapter {
 
   @Override
   protected String token(Exchange exchange) {
-    return exchange.parameter("accessToken", exchange.header("accessToken"));
+    String token = exchange.parameter("accessToken", exchange.header("accessToken"));
+    return token.isEmpty() ? exchange.parameter("password", "") : token;
+  }
+
+  /** The Node.js and Python clients never log in. They send the password in each query or form. */
+  @Override
+  protected Uni<Supplier<Identity>> credentials(Exchange exchange) {
+    boolean mayBeInForm =
+        admittance == Admittance.TOKENS
+            && token(exchange).isEmpty()
+            && exchange.header("Authorization").isEmpty()
+            && exchange.header("Content-Type").startsWith("application/x-www-form-urlencoded");
+    return mayBeInForm
+        ? HttpApi.readForm(exchange, HttpApi.CONFIG_FORM_BYTES_MAX)
+            .chain(() -> super.credentials(exchange))
+        : super.credentials(exchange);
   }
 
   @Override
@@ -65,7 +82,12 @@ class NacosAdapter extends HttpAdapter {
 
   @Override
   protected HttpResult encode(RoutingContext context, ServiceException error) {
-    return HttpApi.error(context, NacosErrors.status(error), error);
+    // The Node.js client takes a 404 for success.
+    boolean write = !List.of(HttpMethod.GET, HttpMethod.HEAD).contains(context.request().method());
+    return HttpApi.error(
+        context,
+        write && error.code() == ErrorCode.UNKNOWN_NAMESPACE ? 400 : NacosErrors.status(error),
+        error);
   }
 
   /**

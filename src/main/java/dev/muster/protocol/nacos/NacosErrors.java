@@ -15,6 +15,11 @@ final class NacosErrors {
     return failure -> failure instanceof ServiceException error && error.code() == code;
   }
 
+  /** Also matches a missing namespace, which Nacos treats as an empty one. */
+  static Predicate<Throwable> isAbsent(ErrorCode code) {
+    return is(code).or(is(ErrorCode.UNKNOWN_NAMESPACE));
+  }
+
   /** Returns the HTTP status. Clients log in again after a 403, but not after a 401. */
   static int status(ServiceException error) {
     return error.status() == 401 ? FORBIDDEN : error.status();

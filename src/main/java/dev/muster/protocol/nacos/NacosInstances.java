@@ -3,8 +3,10 @@ package dev.muster.protocol.nacos;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.Instance;
 import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.Safeguards;
 import dev.muster.service.ServiceException;
 import dev.muster.service.discovery.InstanceView;
 import dev.muster.service.discovery.Overridable;
@@ -14,6 +16,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between Nacos and Muster instances. Fields that Muster lacks are kept as metadata. */
@@ -31,36 +34,44 @@ final class NacosInstances {
 
   private static final Set<String> RESERVED = Set.of(CLUSTER, ID, IP, WEIGHT, ENABLED, HEALTHY);
 
+  private static final Pattern IP_SYNTAX = Pattern.compile("\\p{Graph}{1,253}");
+
   private NacosInstances() {}
 
   /** Returns the key, whose id is {@code ip:port} or {@code ip:port@cluster}. */
   static InstanceKey key(ServiceId service, Fields fields) {
     String cluster = cluster(fields);
     return service.instance(
-        endpoint(fields) + (cluster.equals(DEFAULT_CLUSTER) ? "" : "@" + cluster));
+        endpoint(fields)
+            + (cluster.equals(DEFAULT_CLUSTER) ? "" : "@" + ForeignNames.escape(cluster)));
   }
 
   /** Returns {@code ip:port}, which begins the instance's id in any cluster. */
   static String endpoint(Fields fields) {
-    String endpoint = address(fields) + ":" + fields.integer("port");
+    String ip = ip(fields);
     // An id cannot start with a colon, as ::1 does.
-    return endpoint.startsWith(":") ? "0" + endpoint : endpoint;
+    return ForeignNames.escape(ip.startsWith(":") ? "0" + ip : ip) + ":" + fields.integer("port");
   }
 
-  static Overridable decode(Fields fields) {
+  static Overridable decode(Fields fields, Safeguards safeguards) {
+    String address = Instance.usableAddress(ip(fields));
     SortedMap<String, String> metadata = metadata(fields);
     putUnlessDefault(metadata, CLUSTER, cluster(fields), DEFAULT_CLUSTER);
     putUnlessDefault(metadata, ID, fields.text("instanceId"), "");
-    putUnlessDefault(metadata, IP, fields.text("ip"), address(fields));
+    putUnlessDefault(metadata, IP, fields.text("ip"), address);
     putUnlessDefault(metadata, HEALTHY, fields.flag("healthy", true), true);
     metadata.put(WEIGHT, weight(fields));
     metadata.put(ENABLED, enabled(fields));
-    Instance registered =
-        withMetadata(Instance.of(address(fields), fields.integer("port")), metadata);
+    Instance registered = withMetadata(Instance.of(address, fields.integer("port")), metadata);
     return new Overridable() {
       @Override
       public Instance with(Map<String, String> override) {
         return replaceOverride(registered, Map.of(), override);
+      }
+
+      @Override
+      public Safeguards safeguards() {
+        return safeguards;
       }
 
       @Override
@@ -169,6 +180,7 @@ final class NacosInstances {
   static ObjectNode encode(ServiceId service, InstanceView view) {
     Instance instance = view.instance();
     Map<String, String> stored = instance.metadata();
+    String ip = stored.getOrDefault(IP, instance.address());
     String cluster = cluster(instance);
     boolean enabled = !"false".equals(stored.get(ENABLED));
     boolean healthy = isHealthy(instance);
@@ -184,15 +196,8 @@ final class NacosInstances {
             .put(
                 "instanceId",
                 stored.getOrDefault(
-                    ID,
-                    instance.address()
-                        + "#"
-                        + instance.port()
-                        + "#"
-                        + cluster
-                        + "#"
-                        + service.groupedName()))
-            .put("ip", stored.getOrDefault(IP, instance.address()))
+                    ID, ip + "#" + instance.port() + "#" + cluster + "#" + service.groupedName()))
+            .put("ip", ip)
             .put("port", instance.port())
             .put("weight", weight)
             .put("healthy", healthy && view.acceptsTraffic())
@@ -228,8 +233,12 @@ final class NacosInstances {
   }
 
   /** Spring Cloud Alibaba registers IPv6 addresses in brackets. */
-  private static String address(Fields fields) {
+  private static String ip(Fields fields) {
     String ip = fields.required("ip");
+    if (!IP_SYNTAX.matcher(ip).matches()) {
+      throw ServiceException.invalidParameter(
+          "ip", "must be at most 253 ASCII characters without spaces");
+    }
     return ip.startsWith("[") && ip.endsWith("]") ? ip.substring(1, ip.length() - 1) : ip;
   }
 

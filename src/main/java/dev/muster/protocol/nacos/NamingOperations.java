@@ -3,16 +3,16 @@ package dev.muster.protocol.nacos;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
-import dev.muster.config.transfer.NacosItems;
 import dev.muster.core.Limits;
 import dev.muster.discovery.Selection;
 import dev.muster.protocol.http.ResponseCache;
 import dev.muster.service.Call;
+import dev.muster.service.ErrorCode;
 import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.discovery.CatalogService;
-import dev.muster.service.discovery.ServiceSet;
 import dev.muster.service.discovery.ServiceView;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
@@ -20,6 +20,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The discovery queries that gRPC and HTTP share. */
@@ -29,7 +30,6 @@ class NamingOperations {
   private static final int CACHE_MILLIS = 3_000;
 
   private static final int CLUSTERS_CHARS_MAX = 1_024;
-  private static final int PAGE_SIZE_DEFAULT = 20;
 
   private final CatalogService catalog;
   private final ResponseCache cache;
@@ -74,7 +74,6 @@ class NamingOperations {
 
     private boolean matches(JsonNode host) {
       return host.path("enabled").asBoolean()
-          && (!healthyOnly || host.path("healthy").asBoolean())
           && (clusters.isEmpty()
               || List.of(clusters.split(",")).contains(host.path("clusterName").asText()));
     }
@@ -95,11 +94,49 @@ class NamingOperations {
         view -> Observation.of(view.version(), () -> encode(query, view)).slowIf(view.isLarge()));
   }
 
+  /** Reads the matching instances once. */
+  Uni<Versioned<RawValue>> hosts(Call call, InstanceQuery query) {
+    return hosts(call, query, ReadOptions.LOCAL, null)
+        .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_NAMESPACE))
+        .recoverWithItem(Versioned.of(new RawValue("[]")));
+  }
+
+  /** Reads one service, which has no instances if it does not exist. */
+  <T> Uni<Versioned<T>> service(Call call, ServiceId service, Function<ServiceView, T> render) {
+    return catalog.instances(
+        call,
+        service.key(),
+        ReadOptions.LOCAL,
+        null,
+        view -> Observation.of(view.version(), () -> render.apply(view)).slowIf(view.isLarge()));
+  }
+
+  /** Reads all services of a namespace. */
+  <T> Uni<Versioned<T>> allServices(
+      Call call, String namespace, Function<List<ServiceView>, T> render) {
+    return catalog
+        .services(
+            call,
+            namespace,
+            null,
+            ReadOptions.LOCAL,
+            all ->
+                Observation.of(all.version(), () -> render.apply(all.services()))
+                    .slowIf(all.isLarge()))
+        .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_NAMESPACE))
+        .recoverWithItem(() -> Versioned.of(render.apply(List.of())));
+  }
+
   Uni<Versioned<JsonNode>> instance(Call call, Fields request) {
     ServiceId service = ServiceId.of(request);
     return catalog
         .instance(call, NacosInstances.key(service, request), ReadOptions.LOCAL)
-        .map(result -> result.map(found -> NacosInstances.encode(service, found.view())));
+        .map(
+            result ->
+                result.map(
+                    found ->
+                        NacosInstances.encode(service, found.view())
+                            .put("service", service.groupedName())));
   }
 
   /** Returns the number of services in a group, and a page of their names as {@code listField}. */
@@ -108,45 +145,41 @@ class NamingOperations {
       throw ServiceException.invalidParameter("selector", "is not supported");
     }
     String group = request.group();
-    long size = Math.max(0, request.integer("pageSize", PAGE_SIZE_DEFAULT));
-    long offset = (Math.max(1, request.integer("pageNo", 1)) - 1) * size;
-    return catalog.services(
+    Page page = Page.of(request);
+    return allServices(
         call,
         request.namespace(),
-        null,
-        ReadOptions.LOCAL,
-        all ->
-            Observation.of(
-                    all.version(),
-                    () -> {
-                      List<String> names = names(all, group);
-                      return Map.<String, Object>of(
-                          "count",
-                          names.size(),
-                          listField,
-                          names.stream().skip(offset).limit(size).toList());
-                    })
-                .slowIf(all.isLarge()));
+        all -> {
+          List<String> names =
+              all.stream()
+                  .map(ServiceId::of)
+                  .filter(id -> id.group().equals(group))
+                  .map(ServiceId::name)
+                  .toList();
+          return Map.of("count", names.size(), listField, page.slice(names));
+        });
   }
 
   private RawValue encode(InstanceQuery query, ServiceView view) {
-    byte[] json =
-        cache.json(
-            "nacos\n" + query,
-            view.identity(),
-            () ->
-                view.select(Selection.ALL)
-                    .map(instance -> NacosInstances.encode(query.service, instance))
-                    .filter(query::matches)
-                    .toList());
+    byte[] json = cache.json("nacos\n" + query, view.identity(), () -> select(query, view));
     return new RawValue(new String(json, UTF_8));
   }
 
-  private static List<String> names(ServiceSet all, String group) {
-    return all.services().stream()
-        .map(view -> ServiceId.parse(view.namespace(), NacosItems.DEFAULT_GROUP, view.name()))
-        .filter(id -> id.group().equals(group))
-        .map(ServiceId::name)
-        .toList();
+  /** Lists every instance as healthy if the share of healthy ones is at the service's threshold. */
+  private static List<ObjectNode> select(InstanceQuery query, ServiceView view) {
+    List<ObjectNode> hosts =
+        view.select(Selection.ALL)
+            .map(instance -> NacosInstances.encode(query.service, instance))
+            .filter(query::matches)
+            .toList();
+    List<ObjectNode> healthy =
+        hosts.stream().filter(host -> host.path("healthy").asBoolean()).toList();
+    if (NacosServices.protectThreshold(view.settings())
+        .filter(threshold -> (float) healthy.size() / hosts.size() <= threshold)
+        .isPresent()) {
+      hosts.forEach(host -> host.put("healthy", true));
+      return hosts;
+    }
+    return query.healthyOnly ? healthy : hosts;
   }
 }

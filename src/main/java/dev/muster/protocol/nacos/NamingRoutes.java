@@ -12,7 +12,6 @@ import dev.muster.service.Action;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.Errors;
 import dev.muster.service.discovery.InstanceView;
-import dev.muster.service.watch.ReadOptions;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -22,6 +21,10 @@ import java.util.function.Function;
 /** The HTTP endpoints for discovery. Ephemeral instances have a lease that heartbeats renew. */
 @Singleton
 class NamingRoutes {
+  /** Fits the largest metadata, percent-encoded. */
+  private static final int INSTANCE_FORM_BYTES_MAX =
+      4 * DiscoveryLimits.INSTANCE_METADATA_BYTES_MAX;
+
   private static final int BEAT_MILLIS = 5_000;
   private static final int UNHEALTHY_AFTER_MILLIS = 15_000;
   private static final int REMOVED_AFTER_MILLIS = 30_000;
@@ -41,7 +44,8 @@ class NamingRoutes {
   void addTo(Routes routes) {
     for (String api : List.of("v1", "v2", "v3/client", "v3/admin")) {
       String path = api + "/ns/instance";
-      routes.post(path, Action.INSTANCE_PUT, HttpApi.form(this::registerOrRenew));
+      routes.post(
+          path, Action.INSTANCE_PUT, HttpApi.form(INSTANCE_FORM_BYTES_MAX, this::registerOrRenew));
       routes.put(path, Action.INSTANCE_UPDATE, update(OverrideEdit::put));
       routes.patch(path, Action.INSTANCE_UPDATE, update(OverrideEdit::patch));
       routes.put(path + "/partial", Action.INSTANCE_UPDATE, update(OverrideEdit::patch));
@@ -61,9 +65,10 @@ class NamingRoutes {
       routes.get(
           path + "/list", Action.READ, exchange -> instances(exchange, api.startsWith("v3")));
     }
-    routes.put("v1/ns/instance/beat", Action.INSTANCE_PUT, HttpApi.form(this::beat));
-    routes.get("v1/ns/service/list", Action.READ, exchange -> services(exchange, "doms"));
-    routes.get("v2/ns/service/list", Action.READ, exchange -> services(exchange, "services"));
+    routes.put(
+        "v1/ns/instance/beat",
+        Action.INSTANCE_PUT,
+        HttpApi.form(INSTANCE_FORM_BYTES_MAX, this::beat));
   }
 
   private Uni<HttpResult> registerOrRenew(Exchange exchange, Fields fields) {
@@ -121,7 +126,7 @@ class NamingRoutes {
     return writes
         .renew(exchange.call(), service, beat)
         .map(renewed -> beatResponse(exchange, BEAT_OK, renewed.metadata()))
-        .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_INSTANCE))
+        .onFailure(NacosErrors.isAbsent(ErrorCode.UNKNOWN_INSTANCE))
         .recoverWithUni(
             () ->
                 light
@@ -151,7 +156,7 @@ class NamingRoutes {
     return HttpApi.respond(
         exchange,
         naming
-            .hosts(exchange.call(), query, ReadOptions.LOCAL, null)
+            .hosts(exchange.call(), query)
             .map(
                 result ->
                     result.<Object>map(
@@ -159,11 +164,6 @@ class NamingRoutes {
                             hostsOnly
                                 ? hosts
                                 : query.serviceInfo(query.service().groupedName(), hosts))));
-  }
-
-  private Uni<HttpResult> services(Exchange exchange, String listField) {
-    return HttpApi.respond(
-        exchange, naming.services(exchange.call(), Fields.of(exchange), listField));
   }
 
   private static Presence presence(Fields instance) {

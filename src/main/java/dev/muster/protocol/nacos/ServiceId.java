@@ -1,8 +1,10 @@
 package dev.muster.protocol.nacos;
 
 import dev.muster.config.transfer.NacosItems;
+import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.service.discovery.ServiceKey;
+import dev.muster.service.discovery.ServiceView;
 
 /** A Nacos service. Outside the default group, its Muster name is {@code group@@name}. */
 record ServiceId(String namespace, String group, String name) {
@@ -10,6 +12,12 @@ record ServiceId(String namespace, String group, String name) {
 
   static ServiceId of(Fields fields) {
     return parse(fields.namespace(), fields.group(), fields.required("serviceName"));
+  }
+
+  /** Returns the id of a stored service. */
+  static ServiceId of(ServiceView service) {
+    return parse(
+        service.namespace(), NacosItems.DEFAULT_GROUP, ForeignNames.unescape(service.name()));
   }
 
   /** Parses a name that may include its group. */
@@ -29,6 +37,8 @@ record ServiceId(String namespace, String group, String name) {
   }
 
   ServiceKey key() {
-    return new ServiceKey(namespace, group.equals(NacosItems.DEFAULT_GROUP) ? name : groupedName());
+    return new ServiceKey(
+        namespace,
+        ForeignNames.escape(group.equals(NacosItems.DEFAULT_GROUP) ? name : groupedName()));
   }
 }

@@ -1,19 +1,23 @@
 package dev.muster.service.namespace;
 
+import dev.muster.access.Address;
 import dev.muster.config.Namespaces;
 import dev.muster.config.Quota;
 import dev.muster.config.history.Retention;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.Precondition;
 import dev.muster.namespace.NamespaceNodes;
+import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
+import dev.muster.service.NamespaceChecks;
+import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.config.Outcomes;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 
-/** Creates a protocol's configured namespace on first use, because its clients cannot. */
+/** Creates a namespace on first use, for protocols whose clients expect it to exist. */
 @Singleton
 public class DefaultNamespaces {
   private final Ledger ledger;
@@ -33,11 +37,26 @@ public class DefaultNamespaces {
     if (NamespaceNodes.exists(ledger.local(), name) || !call.may(null, Addresses.namespace(name))) {
       return Uni.createFrom().voidItem();
     }
+    return create(name).replaceWithVoid();
+  }
+
+  /** Creates a namespace that a request names, if it is missing and the caller may create it. */
+  public Uni<Void> ensureIfPermitted(Call call, String name) {
+    Address address = Addresses.namespace(NamespaceChecks.requireName(name));
+    if (NamespaceNodes.exists(ledger.local(), name)
+        || !call.may(Action.NAMESPACE_PUT.verb(), address)) {
+      return Uni.createFrom().voidItem();
+    }
+    return call.perform(Action.NAMESPACE_PUT, address)
+        .run(() -> create(name).map(created -> Versioned.at(ledger.local().revision(), name)))
+        .replaceWithVoid();
+  }
+
+  private Uni<?> create(String name) {
     var defaults = new Namespaces.Wish(null, Retention.Update.NONE, null, Quota.Wish.NONE);
     return Workers.resumeHere(
             Uni.createFrom()
                 .completionStage(() -> namespaces.put(name, defaults, new Precondition.None())))
-        .map(Outcomes::written)
-        .replaceWithVoid();
+        .map(Outcomes::written);
   }
 }

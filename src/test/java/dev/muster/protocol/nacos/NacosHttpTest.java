@@ -5,6 +5,9 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.core.Command;
+import dev.muster.core.Feature;
+import dev.muster.ledger.Ledger;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.config.ContentHashService;
 import dev.muster.service.watch.WaitingCalls;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +33,7 @@ class NacosHttpTest {
   private static final String CART = "serviceName=cart&ip=127.0.0.1&port=80";
 
   @Inject WaitingCalls waiting;
+  @Inject Ledger ledger;
 
   private String namespace;
 
@@ -55,6 +60,18 @@ class NacosHttpTest {
         .then()
         .statusCode(404)
         .body("code", is(20_004));
+  }
+
+  @Test
+  void storesTextThatDoesNotParseAsItsNameSuggests() {
+    String form = "dataId=a.yml&content=name:+@name@";
+    assertEquals(422, send("POST", "v1/cs/configs", form + "&type=yaml").join().statusCode());
+    ok("POST", "v1/cs/configs", form + "&type=text");
+    given()
+        .get(url("v1/cs/configs?dataId=a.yml"))
+        .then()
+        .header("Config-Type", "text")
+        .body(is("name: @name@"));
   }
 
   @Test
@@ -199,6 +216,88 @@ class NacosHttpTest {
   }
 
   @Test
+  void admitsWhatNacosAdmits() {
+    ledger.submit(new Command.EnableFeature(Feature.EXTENDED_CATALOG)).join();
+    String service = "_providers:a.B:*:x/y," + "z".repeat(400);
+    String methods = "method,".repeat(2_000);
+    ok(
+        "POST",
+        "v1/ns/instance",
+        "ip=0.0.0.0&port=0&clusterName=a%2Bb&serviceName="
+            + service
+            + "&metadata={\"methods\":\""
+            + methods
+            + "\"}");
+    JsonPath host = get("v1/ns/instance/list?serviceName=" + service).setRootPath("hosts[0]");
+    assertEquals(
+        List.of("0.0.0.0", "0", "a+b", methods),
+        Stream.of("ip", "port", "clusterName", "metadata.methods").map(host::getString).toList());
+    assertEquals(List.of(service), get("v1/ns/service/list").getList("doms"));
+  }
+
+  @Test
+  void aMissingNamespaceIsEmptyUntilAWriteCreatesIt() {
+    String tenant = "tenant=" + namespace + "-new";
+    assertEquals(List.of(), get("v1/ns/instance/list?serviceName=cart&" + tenant).getList("hosts"));
+    assertEquals(0, get("v1/ns/service/list?" + tenant).getInt("count"));
+    assertEquals(0, get("v1/cs/configs?search=blur&" + tenant).getInt("totalCount"));
+    assertEquals("true", ok("DELETE", "v1/cs/configs?dataId=a&" + tenant, ""));
+    given().get(Http.API + "/namespaces/" + namespace + "-new").then().statusCode(404);
+
+    ok("POST", "v1/cs/configs", "dataId=a&content=1&" + tenant);
+    assertEquals("1", ok("GET", "v1/cs/configs?dataId=a&" + tenant, ""));
+    assertEquals(
+        List.of(1),
+        get("v1/console/namespaces")
+            .getList("data.findAll { it.namespace == '" + namespace + "-new' }.configCount"));
+    ok("POST", "v1/ns/instance", CART + "&" + tenant + "2");
+    assertEquals(1, get("v1/ns/service/list?" + tenant + "2").getInt("count"));
+  }
+
+  @Test
+  void searchesConfigurations() {
+    List.of("a.txt", "G/aba.txt", "G/b.txt", "H/a.txt")
+        .forEach(item -> Http.put(namespace, item, item));
+    JsonPath page = get("v1/cs/configs?search=blur&dataId=&group=&pageNo=2&pageSize=3");
+    assertEquals(List.of(4, 2), List.of(page.getInt("totalCount"), page.getInt("pagesAvailable")));
+    assertEquals(List.of("DEFAULT_GROUP"), page.getList("pageItems.group"));
+    assertEquals(List.of("G/aba.txt"), search("blur&dataId=a*b*.txt"));
+    assertEquals(List.of("G/aba.txt", "G/b.txt"), search("accurate&group=G"));
+    assertEquals(List.of(), search("accurate&dataId=a*"));
+    assertEquals(List.of(), search("blur&dataId=b.txt*.txt"));
+    assertEquals(
+        "H/a.txt", get("v1/cs/configs?show=all&dataId=a.txt&group=H").getString("content"));
+  }
+
+  @Test
+  void definesAServiceWithAProtectionThreshold() {
+    String cart = "v1/ns/service?serviceName=cart";
+    given().get(url(cart)).then().statusCode(400);
+    ok("POST", cart, "metadata=team=shop&protectThreshold=0.5");
+    given().post(url(cart)).then().statusCode(400);
+    ok("POST", "v1/ns/instance", CART + "&clusterName=east");
+    ok("POST", "v1/ns/instance", CART + "80&healthy=false");
+    assertEquals(List.of(true, true), hosts().getList("hosts.healthy"));
+    ok("PUT", cart, "metadata=team=pay&protectThreshold=0.4");
+    assertEquals(List.of(false, true), hosts().getList("hosts.healthy"));
+    assertEquals(Map.of("team", "pay"), get(cart).getMap("metadata"));
+    assertEquals(List.of("DEFAULT", "east"), get(cart).getList("clusters.name"));
+    assertEquals(
+        List.of(2),
+        get("v1/ns/catalog/services?serviceNameParam=ar").getList("serviceList.ipCount"));
+    assertEquals(
+        List.of(80),
+        get("v1/ns/catalog/instances?serviceName=cart&clusterName=east").getList("list.port"));
+    given().delete(url(cart)).then().statusCode(400);
+  }
+
+  @Test
+  void answersProbes() {
+    assertEquals("OK", ok("GET", "v1/console/health/readiness", ""));
+    assertEquals("ok", get("v2/console/health/liveness").getString("data"));
+  }
+
+  @Test
   void keepsTheBracketsOfAnIpv6Address() {
     ok("POST", "v1/ns/instance", "serviceName=cart&ip=[::1]&port=80");
     assertEquals("[::1]", get("v1/ns/instance/list?serviceName=cart").getString("hosts[0].ip"));
@@ -239,6 +338,10 @@ class NacosHttpTest {
                 .getList("records.facts.enabled", String.class));
     Collections.reverse(values);
     return values;
+  }
+
+  private List<String> search(String query) {
+    return get("v1/cs/configs?search=" + query).getList("pageItems.content");
   }
 
   private JsonPath hosts() {

@@ -1,0 +1,167 @@
+package dev.muster.protocol.nacos;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.config.item.Content;
+import dev.muster.config.transfer.NacosItems;
+import dev.muster.core.Bytes;
+import dev.muster.core.Limits;
+import dev.muster.service.Call;
+import dev.muster.service.Cursor;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.RequestLimits;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.Workers;
+import dev.muster.service.config.ConfigService;
+import dev.muster.service.config.ConfigService.ItemPage;
+import dev.muster.service.config.ContentHashService;
+import dev.muster.service.config.Item;
+import dev.muster.service.config.ItemFilter;
+import dev.muster.service.watch.ReadOptions;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Lists configurations by page number, as Nacos' search does. Secrets have no content. */
+@Singleton
+class ConfigSearch {
+  private static final String LISTING = "nacos";
+  private static final int PAGE_BYTES_MAX = 16 << 20;
+
+  private final ConfigService configs;
+
+  ConfigSearch(ConfigService configs) {
+    this.configs = configs;
+  }
+
+  /**
+   * Returns a page of the configurations that match {@code dataId}, {@code group} and {@code
+   * appName}.
+   *
+   * @param wildcards whether {@code *} in a data ID or group matches any text
+   */
+  Uni<Versioned<Map<String, Object>>> search(Call call, Fields request, boolean wildcards) {
+    for (String filter : List.of("config_tags", "configTags", "types", "configDetail")) {
+      if (!request.text(filter).isEmpty()) {
+        throw ServiceException.invalidParameter(filter, "is not supported");
+      }
+    }
+    Page page = Page.of(request);
+    String namespace = request.namespace();
+    Predicate<String> dataId = matcher(request.text("dataId"), wildcards);
+    Predicate<String> group = matcher(request.text("group", request.text("groupName")), wildcards);
+    Predicate<String> app = matcher(request.text("appName"), false);
+    Predicate<Item> matches =
+        item -> dataId.test(dataId(item)) && group.test(group(item)) && app.test(item.owner());
+    return items(call, namespace, false)
+        .filter(matches)
+        .collect()
+        .asList()
+        .chain(
+            found ->
+                withContent(call, namespace, page.slice(found))
+                    .chain(
+                        items ->
+                            Workers.run(
+                                true, () -> encode(page, found.size(), items, request.tenant()))));
+  }
+
+  private static Versioned<Map<String, Object>> encode(
+      Page page, int total, List<Item> items, String tenant) {
+    Map<String, Object> json =
+        Map.of(
+            "totalCount", total,
+            "pageNumber", page.number(),
+            "pagesAvailable", page.pagesFor(total),
+            "pageItems", items.stream().map(item -> encode(item, tenant)).toList());
+    return Versioned.of(json).largeIf(true);
+  }
+
+  private Uni<List<Item>> withContent(Call call, String namespace, List<Item> page) {
+    if (page.isEmpty()) {
+      return Uni.createFrom().item(page);
+    }
+    Limits.atMost("nacos.page", page.stream().mapToLong(Item::size).sum(), PAGE_BYTES_MAX, "bytes");
+    Set<String> names = page.stream().map(Item::name).collect(Collectors.toSet());
+    return items(call, namespace, true)
+        .filter(item -> names.contains(item.name()))
+        .select()
+        .first(names.size())
+        .collect()
+        .asList();
+  }
+
+  private Multi<Item> items(Call call, String namespace, boolean withContent) {
+    return Multi.createBy()
+        .repeating()
+        .uni(
+            AtomicReference<@Nullable String>::new,
+            next ->
+                configs
+                    .<ItemPage>list(
+                        call,
+                        namespace,
+                        new ItemFilter("", Map.of(), null, null),
+                        withContent,
+                        new Cursor(LISTING, next.get(), "", RequestLimits.PAGE_ITEMS_MAX),
+                        ReadOptions.LOCAL,
+                        "",
+                        (key, page) -> page.get())
+                    .map(Versioned::get)
+                    .invoke(page -> next.set(page.next())))
+        .whilst(page -> page.next() != null)
+        .onItem()
+        .transformToIterable(ItemPage::items)
+        .onFailure(NacosErrors.is(ErrorCode.UNKNOWN_NAMESPACE))
+        .recoverWithCompletion();
+  }
+
+  private static ObjectNode encode(Item item, String tenant) {
+    String content = item.content();
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("id", Long.toString(item.revision()))
+        .put("dataId", dataId(item))
+        .put("group", group(item))
+        .put("groupName", group(item))
+        .put("content", content)
+        .put("md5", content == null ? null : ContentHashService.md5(content))
+        .put("tenant", tenant)
+        .put("appName", item.owner())
+        .put("type", NacosItems.type(item.name(), new Content(item.contentType(), Bytes.EMPTY)));
+  }
+
+  private static String dataId(Item item) {
+    return item.name().substring(item.name().indexOf('/') + 1);
+  }
+
+  private static String group(Item item) {
+    int slash = item.name().indexOf('/');
+    return slash < 0 ? NacosItems.DEFAULT_GROUP : item.name().substring(0, slash);
+  }
+
+  /** An empty pattern matches everything. */
+  private static Predicate<String> matcher(String pattern, boolean wildcards) {
+    if (!wildcards || !pattern.contains("*")) {
+      return text -> pattern.isEmpty() || pattern.equals(text);
+    }
+    String[] parts = pattern.split("\\*", -1);
+    String last = parts[parts.length - 1];
+    return text -> {
+      int end = text.startsWith(parts[0]) ? parts[0].length() : -1;
+      for (int i = 1; i < parts.length - 1 && end >= 0; i++) {
+        int start = text.indexOf(parts[i], end);
+        end = start < 0 ? -1 : start + parts[i].length();
+      }
+      return end >= 0 && text.substring(end).endsWith(last);
+    };
+  }
+}

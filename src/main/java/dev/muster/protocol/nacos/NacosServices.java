@@ -1,0 +1,114 @@
+package dev.muster.protocol.nacos;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ContainerNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.discovery.Selection;
+import dev.muster.discovery.ServiceSettings;
+import dev.muster.service.ServiceException;
+import dev.muster.service.discovery.ServiceView;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Converts between Nacos' service definitions and Muster's service settings. */
+final class NacosServices {
+  private static final String THRESHOLD = "nacos.protectThreshold";
+
+  private NacosServices() {}
+
+  /** Returns the threshold of a service that was defined through the Nacos API. */
+  static Optional<Float> protectThreshold(ServiceSettings settings) {
+    return Optional.ofNullable(settings.metadata().get(THRESHOLD))
+        .flatMap(NacosServices::parseThreshold);
+  }
+
+  /** Replaces the metadata and the threshold, and keeps the settings that Nacos lacks. */
+  static ServiceSettings define(ServiceSettings current, Fields request) {
+    if (!request.object("selector").text("expression").isEmpty()) {
+      throw ServiceException.invalidParameter("selector", "is not supported");
+    }
+    SortedMap<String, String> metadata = request.object("metadata").toMap();
+    metadata.put(
+        THRESHOLD,
+        parseThreshold(request.text("protectThreshold", "0"))
+            .orElseThrow(
+                () ->
+                    ServiceException.invalidParameter(
+                        "protectThreshold", "must be a number from 0 to 1"))
+            .toString());
+    return new ServiceSettings(
+        current.owner(),
+        current.description(),
+        metadata,
+        current.protectionThreshold(),
+        current.protectionMaxMillis(),
+        current.weights());
+  }
+
+  static boolean exists(ServiceView service) {
+    return service.size() > 0 || !service.settings().equals(ServiceSettings.DEFAULT);
+  }
+
+  /** Encodes a definition for the v1 or the v2 API. */
+  static ObjectNode detail(ServiceView service, String tenant, boolean v1) {
+    ServiceId id = ServiceId.of(service);
+    String namespace = tenant.isEmpty() ? "public" : tenant;
+    ObjectNode json =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put(v1 ? "namespaceId" : "namespace", namespace)
+            .put(v1 ? "name" : "serviceName", id.name())
+            .put("groupName", id.group())
+            .put("protectThreshold", protectThreshold(service.settings()).orElse(0f));
+    ObjectNode metadata = json.putObject("metadata");
+    service.settings().metadata().forEach(metadata::put);
+    metadata.remove(THRESHOLD);
+    json.putObject("selector").put("type", "none").put("contextType", "NONE");
+    ContainerNode<?> clusters = v1 ? json.putArray("clusters") : json.putObject("clusterMap");
+    for (String name : clusters(service)) {
+      ObjectNode cluster =
+          clusters instanceof ArrayNode list
+              ? list.addObject().put("name", name)
+              : ((ObjectNode) clusters).putObject(name).put("clusterName", name);
+      cluster.putObject("healthChecker").put("type", "NONE");
+      cluster.putObject("metadata");
+    }
+    return json;
+  }
+
+  /** Encodes an entry of the catalog. */
+  static Map<String, Object> summary(ServiceView service) {
+    ServiceId id = ServiceId.of(service);
+    long healthy =
+        service
+            .select(Selection.ALL)
+            .filter(view -> NacosInstances.encode(id, view).path("healthy").asBoolean())
+            .count();
+    return Map.of(
+        "name", id.name(),
+        "groupName", id.group(),
+        "clusterCount", clusters(service).size(),
+        "ipCount", service.size(),
+        "healthyInstanceCount", healthy,
+        "triggerFlag", "false");
+  }
+
+  private static List<String> clusters(ServiceView service) {
+    return service
+        .select(Selection.ALL)
+        .map(view -> NacosInstances.cluster(view.instance()))
+        .distinct()
+        .toList();
+  }
+
+  private static Optional<Float> parseThreshold(String text) {
+    try {
+      return Optional.of(Float.valueOf(text)).filter(share -> share >= 0 && share <= 1);
+    } catch (NumberFormatException malformed) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,174 @@
+package dev.muster.protocol.nacos;
+
+import dev.muster.discovery.Selection;
+import dev.muster.discovery.ServiceSettings;
+import dev.muster.protocol.http.HttpResult;
+import dev.muster.protocol.http.adapter.Exchange;
+import dev.muster.protocol.http.adapter.Routes;
+import dev.muster.service.Action;
+import dev.muster.service.ErrorCode;
+import dev.muster.service.ServiceException;
+import dev.muster.service.Versioned;
+import dev.muster.service.discovery.InstanceView;
+import dev.muster.service.discovery.ServiceKey;
+import dev.muster.service.discovery.ServiceView;
+import dev.muster.service.discovery.SettingsService;
+import dev.muster.service.namespace.DefaultNamespaces;
+import dev.muster.service.watch.ReadOptions;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** The HTTP endpoints that list and define services. */
+@Singleton
+class ServiceRoutes {
+  private final NamingOperations naming;
+  private final SettingsService settings;
+  private final DefaultNamespaces namespaces;
+
+  ServiceRoutes(NamingOperations naming, SettingsService settings, DefaultNamespaces namespaces) {
+    this.naming = naming;
+    this.settings = settings;
+    this.namespaces = namespaces;
+  }
+
+  void addTo(Routes routes) {
+    for (String api : List.of("v1", "v2")) {
+      boolean v1 = api.equals("v1");
+      String path = api + "/ns/service";
+      routes
+          .get(path + "/list", Action.READ, exchange -> names(exchange, v1 ? "doms" : "services"))
+          .get(path, Action.READ, exchange -> detail(exchange, v1))
+          .post(path, Action.SERVICE_PUT, HttpApi.form(this::create))
+          .put(path, Action.SERVICE_PUT, HttpApi.form(this::update))
+          .delete(path, Action.SERVICE_DELETE, HttpApi.form(this::delete));
+    }
+    routes
+        .get("v1/ns/catalog/services", Action.READ, this::catalog)
+        .get("v1/ns/catalog/instances", Action.READ, this::catalogInstances);
+  }
+
+  private Uni<HttpResult> names(Exchange exchange, String listField) {
+    return HttpApi.respond(
+        exchange, naming.services(exchange.call(), Fields.of(exchange), listField));
+  }
+
+  private Uni<HttpResult> detail(Exchange exchange, boolean v1) {
+    Fields fields = Fields.of(exchange);
+    return HttpApi.respond(
+        exchange,
+        naming.service(
+            exchange.call(),
+            ServiceId.of(fields),
+            view -> NacosServices.detail(requireExists(view), fields.tenant(), v1)));
+  }
+
+  private Uni<HttpResult> create(Exchange exchange, Fields fields) {
+    ServiceKey key = ServiceId.of(fields).key();
+    ServiceSettings defined = NacosServices.define(ServiceSettings.DEFAULT, fields);
+    return namespaces
+        .ensureIfPermitted(exchange.call(), key.namespace())
+        .chain(() -> settings.put(exchange.call(), key, defined, Versioned.ABSENT))
+        .onFailure(NacosErrors.is(ErrorCode.REVISION_CONFLICT))
+        .transform(
+            exists ->
+                ServiceException.invalidParameter("serviceName", "names a service that exists"))
+        .replaceWith(HttpApi.ok(exchange, "ok"));
+  }
+
+  private Uni<HttpResult> update(Exchange exchange, Fields fields) {
+    ServiceKey key = ServiceId.of(fields).key();
+    return settings
+        .get(exchange.call(), key, ReadOptions.LINEARIZABLE)
+        .chain(
+            current ->
+                settings.put(
+                    exchange.call(),
+                    key,
+                    NacosServices.define(current.get(), fields),
+                    current.version()))
+        .replaceWith(HttpApi.ok(exchange, "ok"));
+  }
+
+  private Uni<HttpResult> delete(Exchange exchange, Fields fields) {
+    ServiceId service = ServiceId.of(fields);
+    return naming
+        .service(exchange.call(), service, ServiceView::size)
+        .chain(
+            size -> {
+              if (size.get() > 0) {
+                throw ServiceException.invalidParameter(
+                    "serviceName", "names a service that has instances");
+              }
+              return settings.reset(exchange.call(), service.key(), null);
+            })
+        .replaceWith(HttpApi.ok(exchange, "ok"));
+  }
+
+  private Uni<HttpResult> catalog(Exchange exchange) {
+    Fields fields = Fields.of(exchange);
+    if (fields.flag("withInstances", false)) {
+      throw ServiceException.invalidParameter("withInstances", "is not supported");
+    }
+    Page page = Page.of(fields);
+    String name = fields.text("serviceNameParam");
+    String group = fields.text("groupNameParam");
+    boolean nonEmpty = fields.flag("hasIpCount", false);
+    Predicate<ServiceView> matches =
+        view -> {
+          ServiceId id = ServiceId.of(view);
+          return id.name().contains(name)
+              && id.group().contains(group)
+              && (!nonEmpty || view.size() > 0);
+        };
+    return HttpApi.respond(
+        exchange,
+        naming.allServices(
+            exchange.call(),
+            fields.namespace(),
+            all -> {
+              List<ServiceView> found = all.stream().filter(matches).toList();
+              return Map.of(
+                  "count", found.size(),
+                  "serviceList", page.slice(found).stream().map(NacosServices::summary).toList());
+            }));
+  }
+
+  /** Unlike the list that consumers read, this one includes disabled instances. */
+  private Uni<HttpResult> catalogInstances(Exchange exchange) {
+    Fields fields = Fields.of(exchange);
+    ServiceId service = ServiceId.of(fields);
+    Page page = Page.of(fields);
+    String cluster = fields.text("clusterName");
+    return HttpApi.respond(
+        exchange,
+        naming.service(
+            exchange.call(),
+            service,
+            view -> {
+              List<InstanceView> found =
+                  requireExists(view)
+                      .select(Selection.ALL)
+                      .filter(
+                          each ->
+                              cluster.isEmpty()
+                                  || cluster.equals(NacosInstances.cluster(each.instance())))
+                      .toList();
+              return Map.of(
+                  "count", found.size(),
+                  "list",
+                      page.slice(found).stream()
+                          .map(each -> NacosInstances.encode(service, each))
+                          .toList());
+            }));
+  }
+
+  private static ServiceView requireExists(ServiceView service) {
+    if (!NacosServices.exists(service)) {
+      throw ServiceException.invalidParameter("serviceName", "names no service");
+    }
+    return service;
+  }
+}
