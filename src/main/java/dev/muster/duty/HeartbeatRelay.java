@@ -1,5 +1,6 @@
 package dev.muster.duty;
 
+import dev.muster.core.State;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import dev.muster.core.Session;
@@ -25,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  * Sends renewals to the leader in batches, and acknowledges those that it has recorded. One batch
  * is in flight at a time, and the renewals that arrive meanwhile form the next.
  *
- * <p>The leader responds only after a linearizable read shows that it still holds the leader tasks.
- * Any successor therefore starts after the renewal was sent, and gives the session a full TTL.
+ * <p>The leader responds only if a recent linearizable read has shown that it still holds the leader
+ * tasks. Any successor starts after that read began, and gives every session a full TTL and one
+ * tick, which covers the read's age.
  *
  * <p>A request is a list of session ids. A response is the leader's revision, followed by the ids
  * that it did not record.
@@ -42,11 +44,16 @@ public final class HeartbeatRelay implements Heartbeats {
   /** A node that has known no leader for this long stops retrying, so that clients move on. */
   static final long LEADERLESS_MILLIS_MAX = 3_000;
 
+  /** How long the leader relies on a read. Less than the tick that every expiry is delayed by. */
+  static final long CONFIRMATION_MILLIS = Duties.TICK_MILLIS * 4 / 5;
+
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final long RETRY_MILLIS = 25;
   private static final long NOT_LEADER = -1;
 
   private record Renewal(long session, long deadlineMillis, CompletableFuture<Void> result) {}
+
+  private record Confirmation(Tenure tenure, long untilMillis) {}
 
   private final Ledger ledger;
   private final Peers peers;
@@ -59,6 +66,7 @@ public final class HeartbeatRelay implements Heartbeats {
 
   private boolean sending;
   private volatile long leaderlessSinceMillis = Long.MAX_VALUE;
+  private volatile @Nullable Confirmation confirmation;
 
   public HeartbeatRelay(Ledger ledger, Peers peers, SessionExpiry expiry) {
     this(
@@ -211,17 +219,26 @@ public final class HeartbeatRelay implements Heartbeats {
     if (tenure == null) {
       return CompletableFuture.completedFuture(encode(List.of(NOT_LEADER)));
     }
-    List<Long> response = new ArrayList<>(List.of(NOT_LEADER));
-    response.addAll(expiry.heardAll(decode(request)));
-    return ledger
-        .confirmed()
+    List<Long> unrecorded = expiry.heardAll(decode(request));
+    return confirm(tenure)
         .handle(
-            (state, failure) -> {
-              if (failure == null && tenure.isCurrent(state)) {
-                response.set(0, state.revision());
-              }
+            (confirmed, failure) -> {
+              State state = ledger.local();
+              List<Long> response = new ArrayList<>(unrecorded);
+              response.add(0, failure == null && tenure.isCurrent(state) ? state.revision() : NOT_LEADER);
               return encode(response);
             });
+  }
+
+  /** Completes once this node's state is recent enough to show whether the claim still holds. */
+  private CompletableFuture<?> confirm(Tenure tenure) {
+    long now = clockMillis.getAsLong();
+    Confirmation last = confirmation;
+    return last != null && last.tenure.equals(tenure) && now < last.untilMillis
+        ? CompletableFuture.completedFuture(null)
+        : ledger
+            .confirmed()
+            .thenRun(() -> confirmation = new Confirmation(tenure, now + CONFIRMATION_MILLIS));
   }
 
   private static byte[] encode(List<Long> values) {

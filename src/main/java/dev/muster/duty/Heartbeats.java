@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 public interface Heartbeats {
 
   /**
-   * Renews a session. Once the future completes, this node's state includes every write that was
-   * acknowledged before the call. If that state contains the session, it cannot expire until a full
+   * Renews a session. Once the future completes, this node has caught up with the leader. If its
+   * state contains the session, it cannot expire until a full
    * TTL after the call. Otherwise the session has ended.
    *
    * <p>Fails with {@link dev.muster.ledger.UnavailableException} if no leader confirms in time.

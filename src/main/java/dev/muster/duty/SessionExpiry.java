@@ -404,7 +404,7 @@ public final class SessionExpiry implements Duty {
     return millis > 0;
   }
 
-  /** Has a majority answer; what it lets end is looked at by the next tick. */
+  /** Asks for a majority. Sessions end at the next tick, which {@link HeartbeatRelay} relies on. */
   private void ask() {
     if (asking) {
       return;

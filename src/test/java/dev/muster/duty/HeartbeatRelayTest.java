@@ -35,7 +35,7 @@ class HeartbeatRelayTest {
   private final Network network = new Network();
   private final Queue<Runnable> retries = new ArrayDeque<>();
   private long now;
-  private final HeartbeatRelay leader = new HeartbeatRelay(n1, network, expiry);
+  private final HeartbeatRelay leader = new HeartbeatRelay(n1, network, expiry, () -> now, retries::add);
   private final HeartbeatRelay follower =
       new HeartbeatRelay(n2, network, new SessionExpiry(n2), () -> now, retries::add);
 
@@ -93,6 +93,33 @@ class HeartbeatRelayTest {
     now += TTL / 3;
     retry();
     assertUnavailable(renewal);
+  }
+
+  @Test
+  void aSuccessorOutwaitsWhatAPartitionedLeaderAcknowledges() {
+    renew(1);
+    network.deliver();
+    log.stall();
+    now += HeartbeatRelay.CONFIRMATION_MILLIS - 1;
+    CompletableFuture<Void> last = renew(1);
+    network.deliver();
+    assertAcknowledged(last);
+    now++;
+    CompletableFuture<Void> tooLate = renew(1);
+    network.deliver();
+    assertFalse(tooLate.isDone());
+
+    try (var majority = new LocalLedger(() -> 1_000, Runnable::run)) {
+      var n3 = new LeadingLedger(majority, "n3");
+      var successor = new SessionExpiry(n3);
+      n3.open(1, TTL);
+      successor.begin(new Tenure(1));
+      successor.tick(0);
+      successor.tick(TTL + 1);
+      assertEquals(List.of(), n3.closes());
+      successor.tick(TTL + 1 + Duties.TICK_MILLIS);
+      assertEquals(1, n3.closes().size());
+    }
   }
 
   @Test
