@@ -1,9 +1,9 @@
 package dev.muster.duty;
 
-import dev.muster.core.State;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import dev.muster.core.Session;
+import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.Peers;
 import dev.muster.ledger.UnansweredException;
@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  * Sends renewals to the leader in batches, and acknowledges those that it has recorded. One batch
  * is in flight at a time, and the renewals that arrive meanwhile form the next.
  *
- * <p>The leader responds only if a recent linearizable read has shown that it still holds the leader
- * tasks. Any successor starts after that read began, and gives every session a full TTL and one
- * tick, which covers the read's age.
+ * <p>The leader responds only if a recent linearizable read has shown that it still holds the
+ * leader tasks. Any successor starts after that read began, and gives every session a full TTL and
+ * one tick, which covers the read's age.
  *
  * <p>A request is a list of session ids. A response is the leader's revision, followed by the ids
  * that it did not record.
@@ -225,7 +225,8 @@ public final class HeartbeatRelay implements Heartbeats {
             (confirmed, failure) -> {
               State state = ledger.local();
               List<Long> response = new ArrayList<>(unrecorded);
-              response.add(0, failure == null && tenure.isCurrent(state) ? state.revision() : NOT_LEADER);
+              response.add(
+                  0, failure == null && tenure.isCurrent(state) ? state.revision() : NOT_LEADER);
               return encode(response);
             });
   }

@@ -9,8 +9,8 @@ public interface Heartbeats {
 
   /**
    * Renews a session. Once the future completes, this node has caught up with the leader. If its
-   * state contains the session, it cannot expire until a full
-   * TTL after the call. Otherwise the session has ended.
+   * state contains the session, it cannot expire until a full TTL after the call. Otherwise the
+   * session has ended.
    *
    * <p>Fails with {@link dev.muster.ledger.UnavailableException} if no leader confirms in time.
    */

@@ -35,7 +35,8 @@ class HeartbeatRelayTest {
   private final Network network = new Network();
   private final Queue<Runnable> retries = new ArrayDeque<>();
   private long now;
-  private final HeartbeatRelay leader = new HeartbeatRelay(n1, network, expiry, () -> now, retries::add);
+  private final HeartbeatRelay leader =
+      new HeartbeatRelay(n1, network, expiry, () -> now, retries::add);
   private final HeartbeatRelay follower =
       new HeartbeatRelay(n2, network, new SessionExpiry(n2), () -> now, retries::add);
 
