@@ -109,9 +109,9 @@ final class Dispatcher {
     raft.configurations().reset();
   }
 
-  /** A version without membership changes would count its quorum among the founding members. */
+  /** Version 0.1.0 would count its quorum among the founders, and bring old data to a restore. */
   private boolean isCompatible(Address from, String member, RaftHeader header) {
-    if (raft.configurations().latest().version() == 0
+    if ((raft.configurations().latest().version() == 0 && !lineage.isRestored())
         || raft.contacts().hasAnnounced(from, member)) {
       return true;
     }
@@ -121,7 +121,7 @@ final class Dispatcher {
       reportedOutdated = from;
       raft.getLog()
           .error(
-              "%s: ignoring %s until it is upgraded, because the membership has changed",
+              "%s: ignoring %s until it is upgraded, because the cluster was restored or its members have changed",
               raft.raftId(), member);
     }
     return false;

@@ -193,6 +193,16 @@ class ReconfigurationTest {
   }
 
   @Test
+  void aMemberWithoutRestoreSupportIsIgnoredAfterARestore() throws Exception {
+    long term = Lineage.firstTerm(1_800_000_000L);
+    open(INITIAL, false);
+    lab.raft.currentTerm(term);
+    signal(c, new RaftSignal(RaftSignal.Kind.PING, term + 9));
+    signal(c, new RaftSignal(RaftSignal.Kind.VOTE_REQUEST, term + 9));
+    assertEquals(term, lab.raft.currentTerm());
+  }
+
+  @Test
   void aCoordinatorDoesNotElectACandidateWithOtherVoters() throws Exception {
     start(WITH_LEARNER);
     long same = lab.guarded().configurations().votersHash();
