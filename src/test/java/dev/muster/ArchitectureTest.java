@@ -63,9 +63,9 @@ class ArchitectureTest {
       duty core ledger watch
       session core duty ledger
       audit core duty ledger
-      subscriber core ledger
+      subscriber core ledger memory
       tree core ledger
-      access audit core ledger namespace
+      access audit core ledger memory namespace
       config audit core duty format ledger memory namespace selector watch
       coordination core duty ledger namespace session watch
       discovery core duty ledger namespace selector session watch

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.core.Node;
 import dev.muster.core.State;
+import dev.muster.memory.Heap;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.ConsumptionProbe;
 import java.time.Duration;
@@ -25,7 +26,7 @@ public final class RateLimiter {
           settings,
           Caffeine.newBuilder()
               .executor(Runnable::run)
-              .maximumSize(AccessLimits.RATED_MAX)
+              .maximumSize(Heap.scaled(AccessLimits.RATED_MAX))
               .build());
     }
 

@@ -30,5 +30,22 @@ public final class Heap {
   /** The publish checks at one time. Each holds parsed layers and their merge. */
   public static final int PUBLISH_CHECKS = (int) Math.max(1, BYTES / (256 << 20));
 
+  /** The budget for connections, waiting requests, watches and subscribers. */
+  public static final ClientMemory CLIENTS = new ClientMemory(BYTES / 4);
+
+  /** Unsent HTTP responses. They occupy direct memory, whose default limit is the heap's size. */
+  public static final long UNSENT_BYTES = BYTES / 4;
+
+  /** The buffered input or output at which a node stops reading from a connection. */
+  public static final long CONNECTION_BUFFER_BYTES = BYTES / 512;
+
+  /** The heap from which tables have their full size. */
+  private static final long FULL_SIZE_BYTES = 2L << 30;
+
   private Heap() {}
+
+  /** Returns the size of a table that has {@code entriesMax} entries on a large heap. */
+  public static int scaled(int entriesMax) {
+    return (int) (entriesMax * Math.min(BYTES, FULL_SIZE_BYTES) / FULL_SIZE_BYTES);
+  }
 }

@@ -70,6 +70,7 @@ public final class RaftLedger implements Ledger, AutoCloseable {
   private final Stack stack;
   private final MemberCapabilities capabilities;
   private final HeapAdmission admission;
+  private final SessionAdmission sessionAdmission;
   private final ClusterMembership membership;
   private final ReadIndex readIndex;
 
@@ -169,6 +170,7 @@ public final class RaftLedger implements Ledger, AutoCloseable {
             divergence, peers, () -> stack.status().inTouch().values(), Stack::raftIdOf);
     this.capabilities = new MemberCapabilities(config.raftId(), capacityBytes);
     this.admission = new HeapAdmission(this, this::smallestHeapBytes);
+    this.sessionAdmission = new SessionAdmission(this, this::smallestHeapBytes);
     this.membership = new ForwardingMembership(this, peers, stack::change);
     this.readIndex = new ReadIndex(this, peers, stack::status, stack::standing);
     this.watchdog = new Watchdog(stack::progress, keepingEvidence);
@@ -212,7 +214,7 @@ public final class RaftLedger implements Ledger, AutoCloseable {
                     .formatted(outdated, unsupported.get())));
       }
     }
-    return admission.admit(command, proposals::submit);
+    return admission.admit(command, next -> sessionAdmission.admit(next, proposals::submit));
   }
 
   @Override

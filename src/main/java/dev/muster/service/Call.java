@@ -9,6 +9,7 @@ import dev.muster.coordination.sync.Fence;
 import dev.muster.coordination.sync.FencedLedger;
 import dev.muster.coordination.sync.SyncKey;
 import dev.muster.ledger.Ledger;
+import dev.muster.memory.Account;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +27,7 @@ public final class Call {
   private volatile Caller caller;
   private Supplier<Identity> credentials;
   private @Nullable Address auditSubject;
+  private @Nullable Account memory;
   private String declaredAuthor = "";
   private String message = "";
   private List<Fence> fences = List.of();
@@ -63,6 +65,12 @@ public final class Call {
   public Call fromClient(@Nullable String clientId, Map<String, String> labels) {
     Caller before = caller;
     caller = new Caller(before.identity(), before.address(), before.userAgent(), clientId, labels);
+    return this;
+  }
+
+  /** Sets the account that pays for waiting. Without one, the adapter must have paid already. */
+  public Call chargedTo(Account account) {
+    memory = account;
     return this;
   }
 
@@ -109,6 +117,10 @@ public final class Call {
 
   public Caller caller() {
     return caller;
+  }
+
+  public @Nullable Account memory() {
+    return memory;
   }
 
   /** Starts an operation that needs the action's permission on the address. */

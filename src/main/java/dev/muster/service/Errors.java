@@ -54,6 +54,9 @@ public final class Errors {
   /** Converts a rejection with a more specific code, such as {@code unknown-item}. */
   public static ServiceException of(ErrorCode code, Reply.Refused refused) {
     ServiceException problem = new ServiceException(code, refused.detail());
+    if (code == ErrorCode.TOO_MANY_SESSIONS) {
+      problem.header("Retry-After", "1");
+    }
     return refused.actual() < 0 ? problem : problem.with("actual", refused.actual());
   }
 

@@ -10,6 +10,7 @@ import dev.muster.access.Identity;
 import dev.muster.access.Rate;
 import dev.muster.access.RateLimiter;
 import dev.muster.core.State;
+import dev.muster.memory.Heap;
 import dev.muster.namespace.NamespaceNodes;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -29,7 +30,7 @@ public class RateLimits {
   private final MeterRegistry metrics;
   private final Cache<Object, Boolean> recentlyLogged =
       Caffeine.newBuilder()
-          .maximumSize(AccessLimits.RATED_MAX)
+          .maximumSize(Heap.scaled(AccessLimits.RATED_MAX))
           .expireAfterWrite(Duration.ofMillis(AccessLimits.TOLD_MILLIS))
           .build();
 

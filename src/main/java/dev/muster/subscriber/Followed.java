@@ -27,6 +27,11 @@ public interface Followed {
   /** How many entries are kept for this one alone. */
   int weight();
 
+  /** Estimates the memory of {@link #sameItems}, or returns 0 if it is negligible. */
+  default long bytes() {
+    return 0;
+  }
+
   /** One item. */
   static Followed item(String path, long revision) {
     return new One(path, revision, false);

@@ -1,5 +1,7 @@
 package dev.muster.subscriber;
 
+import dev.muster.memory.ClientMemory.Use;
+import dev.muster.memory.Heap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -66,8 +68,10 @@ public final class Listeners {
     Place place = place(identity, view, followed);
     long now = clockMillis.getAsLong();
     Listener before = kind == Kind.POLL ? takeAway(place) : null;
-    if (before == null && size.incrementAndGet() > SubscriberLimits.LISTENERS_MAX) {
-      size.decrementAndGet();
+    if (!reserve(followed, before == null)) {
+      if (before != null) {
+        remove(before);
+      }
       overflow.enters();
       return new OverflowSeat(overflow, clockMillis);
     }
@@ -75,6 +79,7 @@ public final class Listeners {
     all.add(listener);
     if (before != null) {
       all.remove(before);
+      Heap.CLIENTS.unshare(before.followed.sameItems());
     }
     String client = identity.client();
     boolean isNew = before == null || now - before.heardAt() >= ELSEWHERE_MILLIS;
@@ -82,6 +87,22 @@ public final class Listeners {
       arrived.add(client);
     }
     return new ListenerSeat(place, listener);
+  }
+
+  /** Reserves memory for a list of items and, unless one is taken over, for an entry. */
+  private boolean reserve(Followed followed, boolean needsEntry) {
+    long bytes = followed.bytes();
+    if (bytes > 0 && !Heap.CLIENTS.tryShare(followed.sameItems(), bytes)) {
+      return false;
+    }
+    if (needsEntry
+        && (size.incrementAndGet() > SubscriberLimits.LISTENERS_MAX
+            || !Heap.CLIENTS.tryReserve(Use.SUBSCRIBERS, SubscriberLimits.ENTRY_BYTES))) {
+      size.decrementAndGet();
+      Heap.CLIENTS.unshare(followed.sameItems());
+      return false;
+    }
+    return true;
   }
 
   private static Place place(ClientIdentity identity, String view, Followed followed) {
@@ -162,6 +183,8 @@ public final class Listeners {
   private void remove(Listener listener) {
     if (all.remove(listener)) {
       size.decrementAndGet();
+      Heap.CLIENTS.adjust(Use.SUBSCRIBERS, -SubscriberLimits.ENTRY_BYTES);
+      Heap.CLIENTS.unshare(listener.followed.sameItems());
     }
   }
 

@@ -47,5 +47,8 @@ public final class SubscriberLimits {
   /** Of what a client follows, so much is told; all is counted. */
   public static final int OF_CLIENT_TOLD_MAX = 20;
 
+  /** The memory of one subscriber or listener: about 500 bytes, and its texts. */
+  static final long ENTRY_BYTES = 1 << 10;
+
   private SubscriberLimits() {}
 }

@@ -2,6 +2,8 @@ package dev.muster.subscriber;
 
 import dev.muster.core.Path;
 import dev.muster.ledger.Ledger;
+import dev.muster.memory.ClientMemory.Use;
+import dev.muster.memory.Heap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -95,7 +97,10 @@ public final class Subscribers implements AutoCloseable {
       long now = clockMillis.getAsLong();
       books.forEach(
           (path, book) -> {
-            size.addAndGet(-book.forget(now));
+            int forgotten = book.forget(now);
+            if (forgotten > 0) {
+              resize(-forgotten);
+            }
             if (book.close(now)) {
               books.remove(path, book);
             }
@@ -125,12 +130,15 @@ public final class Subscribers implements AutoCloseable {
     long revision = known == null ? Slot.NONE : known;
     while (true) {
       Book book = books.computeIfAbsent(path, absent -> new Book(overflow));
-      boolean room = size.get() < SubscriberLimits.IN_ALL_MAX;
+      boolean room =
+          size.get() < SubscriberLimits.IN_ALL_MAX
+              && Heap.CLIENTS.fits(Use.SUBSCRIBERS, SubscriberLimits.ENTRY_BYTES);
       Book.Entry entry = book.enter(identity, kind, view, revision, clockMillis.getAsLong(), room);
       switch (entry.entered()) {
-        case NEW -> size.incrementAndGet();
+        case NEW -> resize(1);
         case CLOSED -> books.remove(path, book);
-        case KNOWN, FULL -> {}
+        case FULL -> Heap.CLIENTS.countRejection(Use.SUBSCRIBERS);
+        case KNOWN -> {}
       }
       Slot slot = entry.slot();
       Overflow counted = entry.overflow();
@@ -141,6 +149,11 @@ public final class Subscribers implements AutoCloseable {
         return new OverflowSeat(counted, clockMillis);
       }
     }
+  }
+
+  private void resize(int change) {
+    size.addAndGet(change);
+    Heap.CLIENTS.adjust(Use.SUBSCRIBERS, change * SubscriberLimits.ENTRY_BYTES);
   }
 
   private final class SlotSeat implements Subscription {

@@ -39,7 +39,7 @@ class MemoryIT {
   }
 
   /** G1 is the worst case, because it rounds large arrays up to whole regions. */
-  private static String[] heap(int mebibytes) {
+  static String[] heap(int mebibytes) {
     return new String[] {
       "-Xmx" + mebibytes + "m",
       "-XX:+UseG1GC",

@@ -1,5 +1,6 @@
 package dev.muster.cluster;
 
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -7,16 +8,23 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketException;
+import java.util.List;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.proto.ConnectRequest;
 import org.apache.zookeeper.proto.ConnectResponse;
 import org.apache.zookeeper.proto.CreateRequest;
+import org.apache.zookeeper.proto.ExistsRequest;
+import org.apache.zookeeper.proto.GetDataRequest;
 import org.apache.zookeeper.proto.ReplyHeader;
 import org.apache.zookeeper.proto.RequestHeader;
+import org.apache.zookeeper.proto.SetWatches;
+import org.apache.zookeeper.proto.WatcherEvent;
 
 /** A session that says nothing by itself: neither that it lives nor goodbye. */
 final class ZooKeeperConnection implements AutoCloseable {
@@ -29,9 +37,10 @@ final class ZooKeeperConnection implements AutoCloseable {
 
   ZooKeeperConnection(int port, int timeoutMillis) throws IOException {
     socket = new Socket(InetAddress.getLoopbackAddress(), port);
+    socket.setTcpNoDelay(true);
     socket.setSoTimeout(PATIENCE_MILLIS);
     in = new DataInputStream(socket.getInputStream());
-    out = new DataOutputStream(socket.getOutputStream());
+    out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
     send(new ConnectRequest(0, 0, timeoutMillis, 0, new byte[16], false));
     receive(opened);
   }
@@ -57,6 +66,43 @@ final class ZooKeeperConnection implements AutoCloseable {
     }
   }
 
+  /** Sets an exists watch on each path, and returns the result of the last request. */
+  Code watch(List<String> paths) throws IOException {
+    for (String path : paths) {
+      send(new RequestHeader(1, ZooDefs.OpCode.exists), new ExistsRequest(path, true));
+    }
+    ReplyHeader header = new ReplyHeader();
+    for (int i = 0; i < paths.size(); i++) {
+      receive(header);
+    }
+    return Code.get(header.getErr());
+  }
+
+  /** Restores exists watches. Like the real client, it ignores the result. */
+  void restoreWatches(List<String> paths) throws IOException {
+    send(
+        new RequestHeader(-8, ZooDefs.OpCode.setWatches),
+        new SetWatches(0, List.of(), paths, List.of()));
+    receive(new ReplyHeader());
+  }
+
+  /** Requests a node's data repeatedly, and reads no response. */
+  void requestData(String path, int times) throws IOException {
+    try {
+      for (int i = 0; i < times; i++) {
+        send(new RequestHeader(1, ZooDefs.OpCode.getData), new GetDataRequest(path, false));
+      }
+    } catch (SocketException disconnected) {
+      close();
+    }
+  }
+
+  WatcherEvent nextEvent() throws IOException {
+    WatcherEvent event = new WatcherEvent();
+    receive(new ReplyHeader(), event);
+    return event;
+  }
+
   private void send(Record... records) throws IOException {
     ByteArrayOutputStream frame = new ByteArrayOutputStream();
     for (Record each : records) {
@@ -64,13 +110,17 @@ final class ZooKeeperConnection implements AutoCloseable {
     }
     out.writeInt(frame.size());
     frame.writeTo(out);
+    out.flush();
   }
 
   /** Reads what a frame begins with. */
-  private void receive(Record record) throws IOException {
+  private void receive(Record... records) throws IOException {
     byte[] frame = new byte[in.readInt()];
     in.readFully(frame);
-    record.deserialize(BinaryInputArchive.getArchive(new ByteArrayInputStream(frame)), "");
+    BinaryInputArchive archive = BinaryInputArchive.getArchive(new ByteArrayInputStream(frame));
+    for (Record each : records) {
+      each.deserialize(archive, "");
+    }
   }
 
   @Override

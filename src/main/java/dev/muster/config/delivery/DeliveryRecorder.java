@@ -8,6 +8,7 @@ import dev.muster.config.delivery.Deliveries.Result;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
 import dev.muster.ledger.UnavailableException;
+import dev.muster.memory.Heap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -85,7 +86,7 @@ public final class DeliveryRecorder implements AutoCloseable {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<Recipient, DeliveryRecord> eldest) {
-          return size() > ConfigLimits.DELIVERIES_REMEMBERED_MAX;
+          return size() > Heap.scaled(ConfigLimits.DELIVERIES_REMEMBERED_MAX);
         }
       };
 
@@ -160,7 +161,10 @@ public final class DeliveryRecorder implements AutoCloseable {
   private void note(Recipient recipient, DeliveryRecord word) {
     synchronized (this) {
       // Half of the queue is reserved for client reports.
-      if (!add(recipient.item, new Line(word, null), ConfigLimits.DELIVERIES_WAITING_MAX / 2)) {
+      if (!add(
+          recipient.item,
+          new Line(word, null),
+          Heap.scaled(ConfigLimits.DELIVERIES_WAITING_MAX) / 2)) {
         return;
       }
       sent.put(recipient, word);
@@ -177,7 +181,7 @@ public final class DeliveryRecorder implements AutoCloseable {
     if (isNoted(recipient, revision)) {
       return;
     }
-    if (renewing.incrementAndGet() > ConfigLimits.DELIVERIES_WAITING_MAX) {
+    if (renewing.incrementAndGet() > Heap.scaled(ConfigLimits.DELIVERIES_WAITING_MAX)) {
       renewing.decrementAndGet(); // The client will report it again.
       return;
     }
@@ -252,7 +256,7 @@ public final class DeliveryRecorder implements AutoCloseable {
     DeliveryRecord word =
         DeliveryRecord.of(client, revision, isKept ? failure : WITHHELD, clockMillis.getAsLong());
     Item about = new Item(namespace, item);
-    if (add(about, new Line(word, told), ConfigLimits.DELIVERIES_WAITING_MAX)) {
+    if (add(about, new Line(word, told), Heap.scaled(ConfigLimits.DELIVERIES_WAITING_MAX))) {
       writeWithin(about, SAID_MILLIS);
     } else {
       told.completeExceptionally(

@@ -25,6 +25,9 @@ public final class Watchlist {
   /** The revision of an item that does not exist, or that the client does not have. */
   public static final long ABSENT = 0;
 
+  /** An item without the characters of its path. */
+  private static final long ITEM_BYTES = 56;
+
   private final String[] paths;
   private final long[] revisions;
   private final boolean isShared;
@@ -95,6 +98,11 @@ public final class Watchlist {
   /** Returns an identity key that is the same for watchlists that share their paths array. */
   public Object sameItems() {
     return paths;
+  }
+
+  /** Estimates the memory of the paths and revisions. */
+  public long bytes() {
+    return Arrays.stream(paths).mapToLong(path -> ITEM_BYTES + path.length()).sum();
   }
 
   /** Returns a hash of the paths, whether or not they are shared. */

@@ -5,6 +5,7 @@ import dev.muster.service.Caller;
 import dev.muster.service.Policy;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.core.net.HostAndPort;
+import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,9 @@ public final class HttpCalls {
   public static Call begin(Policy policy, RoutingContext context) {
     String agent = context.request().getHeader(HttpHeaderNames.USER_AGENT);
     Call call = new Call(policy, Caller.at(address(context), agent == null ? "" : agent));
+    if (context.request().connection() instanceof ConnectionBase connection) {
+      call.chargedTo(ConnectionAdmission.NODE.of(connection.channel()).account());
+    }
     context.put(KEY, call);
     return call;
   }

@@ -54,6 +54,7 @@ final class RequestChecks {
   private static ServiceException unreadable(String code) {
     HttpServerOptions limits = StrictRequests.limits();
     return switch (code) {
+      case "UNAVAILABLE" -> BodyBudget.exhausted();
       case "URI_TOO_LONG" ->
           new ServiceException(
                   ErrorCode.URI_TOO_LONG,

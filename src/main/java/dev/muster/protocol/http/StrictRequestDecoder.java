@@ -36,8 +36,14 @@ final class StrictRequestDecoder extends VertxHttpRequestDecoder {
    */
   static final String UNREADABLE = "Muster-Unreadable-" + UUID.randomUUID();
 
-  StrictRequestDecoder(HttpServerOptions options) {
+  private final RequestAdmission admission;
+
+  /** The bytes consumed since the last complete head or chunk. */
+  private long partialBytes;
+
+  StrictRequestDecoder(HttpServerOptions options, RequestAdmission admission) {
     super(options);
+    this.admission = admission;
   }
 
   @Override
@@ -48,12 +54,19 @@ final class StrictRequestDecoder extends VertxHttpRequestDecoder {
       return;
     }
     int before = out.size();
+    int start = in.readerIndex();
     super.decode(context, in, out);
+    partialBytes = out.size() > before ? 0 : partialBytes + in.readerIndex() - start;
+    if (partialBytes > 0 && !admission.admitPartialHead(partialBytes)) {
+      in.skipBytes(in.readableBytes());
+      var unused = context.close();
+      return;
+    }
     int last = out.size() - 1;
     if (last >= before
         && out.get(last) instanceof HttpRequest request
         && request.decoderResult().isFailure()) {
-      out.set(last, inPlaceOf(request));
+      out.set(last, placeholder(request, why(request)));
       out.add(LastHttpContent.EMPTY_LAST_CONTENT);
     }
   }
@@ -79,11 +92,12 @@ final class StrictRequestDecoder extends VertxHttpRequestDecoder {
     return super.isContentAlwaysEmpty(message);
   }
 
-  private static HttpRequest inPlaceOf(HttpRequest request) {
+  /** Returns a request that {@link RequestGate} rejects with the code. */
+  static HttpRequest placeholder(HttpRequest request, ErrorCode code) {
     HttpMethod method = request.method().equals(HttpMethod.HEAD) ? HttpMethod.HEAD : HttpMethod.GET;
     HeadersMultiMap headers = HeadersMultiMap.httpHeaders();
     headers.set(HttpHeaderNames.HOST, "unknown");
-    headers.set(UNREADABLE, why(request).name());
+    headers.set(UNREADABLE, code.name());
     return new DefaultHttpRequest(HttpVersion.HTTP_1_1, method, "/", headers);
   }
 

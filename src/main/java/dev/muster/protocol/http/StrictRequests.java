@@ -1,11 +1,15 @@
 package dev.muster.protocol.http;
 
+import dev.muster.memory.ClientMemory;
+import dev.muster.memory.Heap;
 import io.netty.bootstrap.ChannelInitializerExtension;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelPipeline;
+import io.netty.handler.ssl.SslHandler;
 import io.quarkus.vertx.http.HttpServerOptionsCustomizer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.impl.VertxHttpRequestDecoder;
@@ -13,16 +17,17 @@ import jakarta.inject.Singleton;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Installs a {@link StrictRequestDecoder} on each HTTP connection. Quarkus has no hook for
- * malformed requests (it never calls Vert.x' {@code invalidRequestHandler}), so this is a Netty
- * extension, loaded as a service and enabled by a system property that {@code dev.muster.boot.Main}
- * sets.
+ * Installs a {@link StrictRequestDecoder} and the memory limits on each HTTP connection. Quarkus
+ * has no hook for malformed requests (it never calls Vert.x' {@code invalidRequestHandler}), so
+ * this is a Netty extension, loaded as a service and enabled by a system property that {@code
+ * dev.muster.boot.Main} sets.
  *
  * <p>An HTTP/1-only server has its decoder from the start. With HTTP/2 enabled, the decoder is
  * added once the first bytes identify the protocol, and is replaced before they reach it.
  */
 public final class StrictRequests extends ChannelInitializerExtension {
   private static final String DECODER = "httpDecoder";
+  static final String ENCODER = "httpEncoder";
 
   /** Null until the HTTP server is about to start. */
   private static volatile @Nullable HttpServerOptions options;
@@ -78,6 +83,15 @@ public final class StrictRequests extends ChannelInitializerExtension {
     public void handlerAdded(ChannelHandlerContext context) {
       if (replaced(context.pipeline())) {
         context.pipeline().remove(this);
+        return;
+      }
+      // A client may send nothing after the handshake. Vert.x adds the decoder when that ends.
+      SslHandler tls = context.pipeline().get(SslHandler.class);
+      if (tls != null) {
+        var unused =
+            tls.handshakeFuture()
+                .addListener(
+                    done -> context.executor().execute(() -> replaced(context.pipeline())));
       }
     }
 
@@ -91,10 +105,18 @@ public final class StrictRequests extends ChannelInitializerExtension {
 
     private static boolean replaced(ChannelPipeline pipeline) {
       HttpServerOptions limits = options;
-      if (limits == null || !(pipeline.get(DECODER) instanceof VertxHttpRequestDecoder)) {
+      ChannelHandler decoder = pipeline.get(DECODER);
+      if (limits == null
+          || !(decoder instanceof VertxHttpRequestDecoder)
+          || decoder instanceof StrictRequestDecoder) {
         return false;
       }
-      pipeline.replace(DECODER, DECODER, new StrictRequestDecoder(limits));
+      var requests =
+          new RequestAdmission(
+              ConnectionAdmission.NODE.of(pipeline.channel()),
+              Heap.CLIENTS.account(ClientMemory.Use.REQUESTS));
+      pipeline.addAfter(ENCODER, null, requests).addAfter(ENCODER, null, new ResponseBudget());
+      pipeline.replace(DECODER, DECODER, new StrictRequestDecoder(limits, requests));
       return true;
     }
   }

@@ -1,6 +1,9 @@
 package dev.muster.protocol.nacos;
 
 import dev.muster.access.Identity;
+import dev.muster.memory.Account;
+import dev.muster.memory.ClientMemory;
+import dev.muster.memory.Heap;
 import dev.muster.protocol.http.Authenticator;
 import dev.muster.service.Call;
 import dev.muster.service.Caller;
@@ -47,6 +50,14 @@ final class Connection {
   private static final String APP_LABEL_PREFIX = "app_";
   private static final String CLIENT_ID_LABEL = "muster.client";
 
+  /** A label without its characters. */
+  private static final long LABEL_BYTES = 128;
+
+  /** A unary request, with the part of its message that {@link BoundedRequest} does not count. */
+  private static final long REQUEST_BYTES = 24 << 10;
+
+  private final Account memory;
+  private final Account requestMemory = Heap.CLIENTS.account(ClientMemory.Use.REQUESTS);
   private final String id = UUID.randomUUID().toString();
   private final Support support;
   private final HttpConnection transport;
@@ -60,6 +71,7 @@ final class Connection {
   private Supplier<Identity> credentials = () -> Caller.UNAUTHENTICATED;
   private @Nullable String clientId;
   private String clientVersion = "";
+  private int requests;
   private long pushes;
   private long silentMillis;
   private long unreadyMillis;
@@ -74,7 +86,8 @@ final class Connection {
       ConfigOperations configs,
       NamingOperations naming) {}
 
-  Connection(Support support, HttpConnection transport, Context loop) {
+  Connection(Support support, HttpConnection transport, Context loop, Account memory) {
+    this.memory = memory;
     this.support = support;
     this.transport = transport;
     this.loop = loop;
@@ -137,8 +150,16 @@ final class Connection {
     String name =
         labels.getOrDefault(
             CLIENT_ID_LABEL, application.equals("unknown") ? host : application + "@" + host);
-    clientId = ClientIdentity.isName(name) ? name : address;
     clientVersion = fields.text("clientVersion");
+    long bytes = clientVersion.length();
+    for (Map.Entry<String, String> label : labels.entrySet()) {
+      bytes += LABEL_BYTES + label.getKey().length() + label.getValue().length();
+    }
+    if (!memory.tryAdd(bytes)) {
+      reset();
+      return;
+    }
+    clientId = ClientIdentity.isName(name) ? name : address;
     // Clients before 2.3 send no ability table, and cannot parse the acknowledgement.
     if (setup.body().hasNonNull("abilityTable")) {
       write(
@@ -146,6 +167,26 @@ final class Connection {
               "SetupAckRequest",
               Map.of("abilityTable", Map.of("supportPersistentInstanceByGrpc", true))));
     }
+  }
+
+  /** Accounts for a unary request. One at a time always fits, so health checks keep working. */
+  boolean tryBeginRequest() {
+    if (!requestMemory.tryResize(requests * REQUEST_BYTES)) {
+      return false;
+    }
+    requests++;
+    return true;
+  }
+
+  void endRequest() {
+    requests--;
+    requestMemory.tryResize(Math.max(0, requests - 1) * REQUEST_BYTES);
+  }
+
+  /** Called once the socket has closed. */
+  void releaseMemory() {
+    memory.close();
+    requestMemory.close();
   }
 
   void markActive() {

@@ -1,6 +1,9 @@
 package dev.muster.protocol.nacos;
 
 import dev.muster.core.LimitExceededException;
+import dev.muster.memory.Account;
+import dev.muster.memory.ClientMemory;
+import dev.muster.memory.Heap;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.ServiceException;
 import dev.muster.service.Workers;
@@ -19,6 +22,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.SSLOptions;
 import io.vertx.core.tracing.TracingPolicy;
+import io.vertx.grpc.common.GrpcError;
 import io.vertx.grpc.server.GrpcServer;
 import io.vertx.grpc.server.GrpcServerOptions;
 import io.vertx.grpc.server.GrpcServerRequest;
@@ -37,6 +41,11 @@ import java.util.function.Consumer;
 @Singleton
 public class NacosServer {
   private static final int CONNECTIONS_MAX = 20_000;
+
+  /** An idle connection occupies 11 KiB. The rest is for a health check. */
+  private static final long CONNECTION_BYTES = 14 << 10;
+
+  private static final long TLS_BYTES = 8 << 10;
   private static final int STREAMS_PER_CONNECTION_MAX = 64;
 
   /** Fits the largest item with its JSON escapes. */
@@ -152,11 +161,13 @@ public class NacosServer {
     }
 
     private void accept(HttpConnection transport) {
-      if (connectionCount.get() >= CONNECTIONS_MAX) {
-        transport.close();
+      Account memory = Heap.CLIENTS.account(ClientMemory.Use.NACOS_CONNECTIONS);
+      if (connectionCount.get() >= CONNECTIONS_MAX
+          || !memory.tryAdd(CONNECTION_BYTES + (options.isSsl() ? TLS_BYTES : 0))) {
+        transport.close(); // The client tries another node.
         return;
       }
-      var connection = new Connection(support, transport, context);
+      var connection = new Connection(support, transport, context, memory);
       connections.put(transport, connection);
       connectionCount.incrementAndGet();
       transport.closeHandler(
@@ -164,6 +175,7 @@ public class NacosServer {
             connections.remove(transport);
             connectionCount.decrementAndGet();
             connection.disconnected();
+            connection.releaseMemory();
           });
     }
 
@@ -176,6 +188,11 @@ public class NacosServer {
         // The size limits would not apply to the decompressed message.
         http.response().setStatusCode(415).end("Compressed messages are not supported.\n");
       } else if (http.path().equals(UNARY)) {
+        if (!connection.tryBeginRequest()) {
+          http.response().reset(GrpcError.RESOURCE_EXHAUSTED.http2ResetCode);
+          return;
+        }
+        http.response().endHandler(ended -> connection.endRequest());
         grpc(REQUEST_BYTES_MAX)
             .callHandler(call -> unary(connection, http, call))
             .handle(new BoundedRequest(getVertx(), http, reservedBytes));

@@ -3,10 +3,15 @@ package dev.muster.protocol.nacos;
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.muster.config.delivery.Watchlist;
 import dev.muster.core.Limits;
+import dev.muster.memory.Account;
+import dev.muster.memory.ClientMemory;
+import dev.muster.memory.Heap;
 import dev.muster.protocol.nacos.NamingOperations.InstanceQuery;
 import dev.muster.service.Call;
+import dev.muster.service.ErrorCode;
 import dev.muster.service.Errors;
 import dev.muster.service.RequestLimits;
+import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.watch.ReadOptions;
@@ -16,8 +21,10 @@ import io.smallrye.mutiny.subscription.Cancellable;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -37,6 +44,18 @@ final class Watches {
   private static final long FIRST_PUSH_MILLIS = 500;
 
   private static final long RETRY_MILLIS = 1_000;
+
+  /** A subscription with its poll, or the poll of all configurations. */
+  private static final long POLL_BYTES = 4 << 10;
+
+  /** A configuration without the characters of its name, of which there are several copies. */
+  private static final long LISTENER_BYTES = 384;
+
+  /** The two watches that a poll sets for each item of a short list. */
+  private static final long ITEM_WATCH_BYTES = 1 << 10;
+
+  /** Pays for the polls in advance. Rejecting one later would go unnoticed by the client. */
+  private final Account memory = Heap.CLIENTS.account(ClientMemory.Use.NACOS_WATCHES);
 
   private final Connection connection;
   private final Vertx vertx;
@@ -59,12 +78,10 @@ final class Watches {
         .compare(call, entries)
         .map(
             result -> {
-              long added =
-                  result.revisions().keySet().stream()
-                      .filter(id -> !revisions.containsKey(id))
-                      .count();
-              Limits.atMost(
-                  "nacos.listeners", revisions.size() + added, Watchlist.ITEMS_MAX, "items");
+              Set<ConfigId> all = new HashSet<>(revisions.keySet());
+              all.addAll(result.revisions().keySet());
+              Limits.atMost("nacos.listeners", all.size(), Watchlist.ITEMS_MAX, "items");
+              reserve(bytes(all) - bytes(revisions.keySet()));
               revisions.putAll(result.revisions());
               configWatch.restart(1);
               return result.changed();
@@ -72,8 +89,25 @@ final class Watches {
   }
 
   void unlisten(List<Fields> entries) {
-    entries.forEach(entry -> revisions.remove(ConfigId.of(entry)));
+    List<ConfigId> ids = entries.stream().map(ConfigId::of).toList();
+    long before = bytes(revisions.keySet());
+    ids.forEach(revisions::remove);
+    memory.release(before - bytes(revisions.keySet()));
     configWatch.restart(1);
+  }
+
+  private static long bytes(Set<ConfigId> ids) {
+    long poll = POLL_BYTES + Math.min(ids.size(), RequestLimits.POLL_PATHS_MAX) * ITEM_WATCH_BYTES;
+    return (ids.isEmpty() ? 0 : poll)
+        + ids.stream().mapToLong(id -> LISTENER_BYTES + 3L * id.key().name().length()).sum();
+  }
+
+  private void reserve(long bytes) {
+    if (!memory.tryAdd(bytes)) {
+      throw new ServiceException(
+          ErrorCode.TOO_MANY_WATCHERS,
+          "This node has no memory for more listeners and subscriptions. Give it more heap.");
+    }
   }
 
   /** Watches a service, and returns its current instances. */
@@ -83,9 +117,14 @@ final class Watches {
         .hosts(call, query, ReadOptions.LOCAL, watch.name())
         .invoke(
             hosts -> {
-              unsubscribe(query);
-              Limits.atMost(
-                  "nacos.subscriptions", services.size() + 1L, SUBSCRIPTIONS_MAX, "services");
+              Watch previous = services.get(query);
+              if (previous == null) {
+                Limits.atMost(
+                    "nacos.subscriptions", services.size() + 1L, SUBSCRIPTIONS_MAX, "services");
+                reserve(POLL_BYTES);
+              } else {
+                previous.stop();
+              }
               services.put(query, watch);
               watch.version = hosts.version();
               watch.restart(FIRST_PUSH_MILLIS);
@@ -96,12 +135,14 @@ final class Watches {
     Watch watch = services.remove(query);
     if (watch != null) {
       watch.stop();
+      memory.release(POLL_BYTES);
     }
   }
 
   void close() {
     configWatch.stop();
     services.values().forEach(Watch::stop);
+    memory.close();
   }
 
   private abstract class Watch {

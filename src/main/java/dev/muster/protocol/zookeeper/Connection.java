@@ -5,6 +5,7 @@ import dev.muster.service.znode.WatchEvent;
 import dev.muster.service.znode.ZnodeCaller;
 import dev.muster.service.znode.ZnodeClient;
 import dev.muster.service.znode.ZnodeSession;
+import io.netty.channel.Channel;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
@@ -33,6 +34,7 @@ final class Connection implements ZnodeClient {
   private final Context context;
   private final FrameReader frames;
   private final Outbox out = new Outbox();
+  private final BufferMemory memory = new BufferMemory();
   private final Pipeline pipeline;
   private final Requests requests;
   private final AtomicBoolean isAwake = new AtomicBoolean();
@@ -139,6 +141,7 @@ final class Connection implements ZnodeClient {
         if (session == null) {
           open(frame);
         } else {
+          memory.received(frame.available());
           requests.take(frame);
         }
       }
@@ -161,18 +164,28 @@ final class Connection implements ZnodeClient {
   private boolean isBusy() {
     return isWaiting
         || pipeline.size() >= ZooKeeperLimits.OUTSTANDING_MAX
-        || out.size() >= ZooKeeperLimits.UNSENT_BYTES_MAX;
+        || memory.requestBytes(pipeline.size()) >= ZooKeeperLimits.bufferedBytesMax()
+        || out.size() >= ZooKeeperLimits.bufferedBytesMax();
   }
 
   /** Returns whether more responses fit. Queued events do not count: they may wait for one. */
   private boolean hasCapacity() {
-    return out.readyBytes() < ZooKeeperLimits.UNSENT_BYTES_MAX;
+    return out.readyBytes() < ZooKeeperLimits.bufferedBytesMax();
   }
 
+  /** Pauses or resumes reading, or disconnects if the node cannot afford the buffers. */
   private void throttle() {
-    if (!isClosed && isBusy() != isPaused) {
+    if (isClosed) {
+      return;
+    }
+    Channel channel = ((NetSocketInternal) socket).channelHandlerContext().channel();
+    long unsentBytes = channel.isActive() ? channel.bytesBeforeWritable() : 0;
+    if (!memory.fits(pipeline.size(), frames.capacity() + out.memoryBytes() + unsentBytes)) {
+      LOG.infof("Disconnected %s because this node has no memory for its buffers", remote());
+      close();
+    } else if (isBusy() != isPaused) {
       isPaused = !isPaused;
-      var unused = isPaused ? socket.pause() : socket.resume();
+      channel.config().setAutoRead(!isPaused); // A paused socket would buffer another megabyte.
     }
   }
 
@@ -361,6 +374,7 @@ final class Connection implements ZnodeClient {
   void ended() {
     isClosed = true;
     requests.abandon();
+    memory.close();
     server.left(this);
   }
 

@@ -8,10 +8,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Splits a connection's input into length-prefixed frames. Not thread-safe. */
 final class FrameReader {
-  private static final int KEPT_BYTES = 64 << 10;
+  private static final int INITIAL_BYTES = 1 << 10;
+  private static final int KEPT_BYTES = 4 << 10;
 
   private final int bytesMax;
-  private byte[] buffer = new byte[1 << 10];
+  private byte[] buffer = new byte[INITIAL_BYTES];
   private int start;
   private int end;
 
@@ -27,8 +28,9 @@ final class FrameReader {
     if (end + length > buffer.length) {
       int waiting = end - start;
       byte[] roomy = buffer;
-      if (waiting + length > buffer.length || buffer.length > KEPT_BYTES) {
-        roomy = new byte[Math.max(Integer.highestOneBit(waiting + length) << 1, 1 << 10)];
+      int needed = waiting + length;
+      if (needed > buffer.length || needed < buffer.length / 4) {
+        roomy = new byte[Math.max(needed + waiting / 2, INITIAL_BYTES)];
       }
       System.arraycopy(buffer, start, roomy, 0, waiting);
       buffer = roomy;
@@ -37,6 +39,10 @@ final class FrameReader {
     }
     arrived.getBytes(buffer, end);
     end += length;
+  }
+
+  int capacity() {
+    return buffer.length;
   }
 
   /** Peeks at the next four bytes, or returns null if fewer are buffered. */
@@ -68,6 +74,11 @@ final class FrameReader {
     }
     ByteArrayInputStream frame = new ByteArrayInputStream(buffer, start + Integer.BYTES, length);
     start += Integer.BYTES + length;
+    if (start == end && buffer.length > KEPT_BYTES) {
+      buffer = new byte[INITIAL_BYTES];
+      start = 0;
+      end = 0;
+    }
     return frame;
   }
 }

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * held back while the client has writes in flight that may precede it. Thread-safe.
  */
 final class Outbox {
+  /** A queued event without its frame. */
+  private static final long EVENT_BYTES = 64;
+
   private final Frames frames = new Frames();
   private final BinaryOutputArchive archive = BinaryOutputArchive.getArchive(frames);
   private final Deque<Event> events = new ArrayDeque<>();
@@ -93,6 +96,11 @@ final class Outbox {
     return frames.size() + eventBytes;
   }
 
+  /** Estimates the heap in use. An event's frame may be shared with other clients. */
+  synchronized long memoryBytes() {
+    return frames.capacity() + eventBytes + events.size() * EVENT_BYTES;
+  }
+
   /** Encodes a standalone frame, for messages that have no header or go to many clients. */
   static byte[] encode(Record... records) {
     Frames frame = new Frames();
@@ -109,7 +117,7 @@ final class Outbox {
   }
 
   private static final class Frames extends ByteArrayOutputStream {
-    private static final int KEPT_BYTES = 64 << 10;
+    private static final int KEPT_BYTES = 4 << 10;
 
     /** Shrinks the buffer after a large response. */
     @Override
@@ -118,6 +126,10 @@ final class Outbox {
       if (buf.length > KEPT_BYTES) {
         buf = new byte[1 << 10];
       }
+    }
+
+    int capacity() {
+      return buf.length;
     }
 
     /** Reserves the length prefix. */

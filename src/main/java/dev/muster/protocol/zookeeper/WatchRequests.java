@@ -65,14 +65,18 @@ final class WatchRequests {
 
   private static Consumer<ClientWatches> restore(SetWatches2 request) {
     long seen = request.getRelativeZxid();
-    return watches -> {
-      forEach(request.getDataWatches(), path -> watches.restore(path, WatchType.DATA, seen));
-      forEach(request.getExistWatches(), watches::restoreExists);
-      forEach(request.getChildWatches(), path -> watches.restore(path, WatchType.CHILDREN, seen));
-      forEach(request.getPersistentWatches(), path -> watches.add(path, WatchType.PERSISTENT));
-      forEach(
-          request.getPersistentRecursiveWatches(), path -> watches.add(path, WatchType.RECURSIVE));
-    };
+    Consumer<ClientWatches> each =
+        watches -> {
+          forEach(request.getDataWatches(), path -> watches.restore(path, WatchType.DATA, seen));
+          forEach(request.getExistWatches(), watches::restoreExists);
+          forEach(
+              request.getChildWatches(), path -> watches.restore(path, WatchType.CHILDREN, seen));
+          forEach(request.getPersistentWatches(), path -> watches.add(path, WatchType.PERSISTENT));
+          forEach(
+              request.getPersistentRecursiveWatches(),
+              path -> watches.add(path, WatchType.RECURSIVE));
+        };
+    return watches -> watches.restoreAll(() -> each.accept(watches));
   }
 
   /** On the wire, both a list and its elements can be null. */

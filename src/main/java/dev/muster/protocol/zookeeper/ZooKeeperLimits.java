@@ -1,5 +1,7 @@
 package dev.muster.protocol.zookeeper;
 
+import dev.muster.memory.Heap;
+
 /** The fixed limits of connections. {@link ZooKeeperSettings} has the configurable ones. */
 public final class ZooKeeperLimits {
   public static final int TICK_MILLIS_MIN = 100;
@@ -15,8 +17,8 @@ public final class ZooKeeperLimits {
   /** Outstanding requests per connection at which reading pauses. */
   public static final int OUTSTANDING_MAX = 1_000;
 
-  /** Buffered output per connection at which reading pauses. */
-  public static final int UNSENT_BYTES_MAX = 4 << 20;
+  /** See {@link #bufferedBytesMax}. */
+  private static final int BUFFERED_BYTES_MAX = 4 << 20;
 
   /** The size of a multi-read response, in which each read can return a node's full data. */
   public static final int SEVERAL_READS_BYTES_MAX = 16 << 20;
@@ -31,4 +33,9 @@ public final class ZooKeeperLimits {
   public static final long LEADERLESS_MILLIS_MAX = 2_000;
 
   private ZooKeeperLimits() {}
+
+  /** Returns the size of a connection's requests, or of its output, at which reading pauses. */
+  static long bufferedBytesMax() {
+    return Math.min(BUFFERED_BYTES_MAX, Heap.CONNECTION_BUFFER_BYTES);
+  }
 }

@@ -2,6 +2,8 @@ package dev.muster.protocol.zookeeper;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import dev.muster.memory.ClientMemory.Use;
+import dev.muster.memory.Heap;
 import dev.muster.protocol.zookeeper.sasl.SaslAuthenticator;
 import dev.muster.service.znode.ZnodeService;
 import dev.muster.service.znode.ZnodeSession;
@@ -30,6 +32,11 @@ public final class ZooKeeperServer implements AutoCloseable {
   private static final Logger LOG = Logger.getLogger(ZooKeeperServer.class);
   private static final long SWEEP_MILLIS = 250;
   private static final long CLOSE_SECONDS = 5;
+
+  /** An idle connection occupies 6.5 KiB. The rest is for small requests. */
+  private static final long CONNECTION_BYTES = 10 << 10;
+
+  private static final long TLS_BYTES = 8 << 10;
 
   private final Vertx vertx;
   private final ServerContext shared;
@@ -128,6 +135,12 @@ public final class ZooKeeperServer implements AutoCloseable {
     }
 
     private void connected(NetSocket socket) {
+      long bytes = CONNECTION_BYTES + (socket.isSsl() ? TLS_BYTES : 0);
+      if (!Heap.CLIENTS.tryReserve(Use.ZOOKEEPER_CONNECTIONS, bytes)) {
+        shared.stats().rejectedConnections.increment();
+        var unused = socket.close(); // The client tries another node.
+        return;
+      }
       Connection connection = new Connection(shared, socket, context, shared.nowMillis());
       String address = connection.address();
       int ofAddress = byAddress.merge(address, 1, Integer::sum);
@@ -136,6 +149,7 @@ public final class ZooKeeperServer implements AutoCloseable {
       socket.closeHandler(
           closed -> {
             byAddress.computeIfPresent(address, (same, count) -> count == 1 ? null : count - 1);
+            Heap.CLIENTS.adjust(Use.ZOOKEEPER_CONNECTIONS, -bytes);
             connection.ended();
           });
       socket.drainHandler(taken -> connection.drained());

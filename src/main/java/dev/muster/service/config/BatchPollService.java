@@ -24,6 +24,7 @@ import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Handoff;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.Wait;
+import dev.muster.service.watch.WaitingCalls;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.subscriber.Subscription;
 import dev.muster.watch.Changes;
@@ -181,6 +182,11 @@ public class BatchPollService {
     @Override
     protected int weight() {
       return Math.max(1, watchPoints(list).size() / 4);
+    }
+
+    @Override
+    protected void retain(WaitingCalls.Ticket entered) {
+      entered.retain(list.sameItems(), list.bytes());
     }
 
     @Override

@@ -130,6 +130,11 @@ public class DeliveryTracker {
     }
 
     @Override
+    public long bytes() {
+      return list.bytes();
+    }
+
+    @Override
     public int weight() {
       return list.isShared() ? 0 : list.size();
     }

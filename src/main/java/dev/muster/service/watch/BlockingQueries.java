@@ -63,8 +63,10 @@ public class BlockingQueries {
       Subscription subscription,
       StateQuery<T> query) {
     var request = new LongPoll.Request<>(call, options, point, query, subscription);
+    Uni<Uni<Versioned<T>>> next =
+        state(call, options).flatMap(state -> LongPoll.prepare(this, request, state));
     Uni<Versioned<T>> result =
-        state(call, options).flatMap(state -> LongPoll.run(this, request, state));
+        options.timeout().isZero() ? next.flatMap(step -> step) : Handoff.run(next);
     return subscription == Subscription.NONE
         ? result
         : result
@@ -83,7 +85,8 @@ public class BlockingQueries {
   /** Returns a state that is as fresh as the options require. */
   public Uni<State> state(Call call, ReadOptions options) {
     if (!options.linearizable()) {
-      return atLeast(call, ledger.local(), options.minRevision());
+      // Deferred, or a wait that follows would retain this state through its upstream.
+      return Uni.createFrom().deferred(() -> atLeast(call, ledger.local(), options.minRevision()));
     }
     return Workers.resumeHere(Uni.createFrom().completionStage(ledger::fresh))
         .onFailure(UnavailableException.class)

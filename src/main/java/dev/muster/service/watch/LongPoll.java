@@ -15,9 +15,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Repeats a query until it finds a version that the caller does not have. */
 final class LongPoll<T> extends Wait<Versioned<T>> {
+  /** Included in {@link WaitingCalls#CALL_BYTES}. */
+  private static final int SMALL_FINGERPRINT_BYTES = 1 << 10;
+
   private final Request<T> request;
   private final byte @Nullable [] fingerprint;
-  private State state;
+  private long revision;
+
+  /** The depth of the watched path's nearest ancestor that exists, or of the path itself. */
+  private int existingDepth;
+
   private long version;
 
   record Request<T>(
@@ -46,27 +53,31 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
       byte @Nullable [] fingerprint) {
     super(queries, request.call);
     this.request = request;
-    this.state = state;
     this.version = version;
     this.fingerprint = fingerprint;
+    advanceTo(state);
   }
 
-  static <T> Uni<Versioned<T>> run(BlockingQueries queries, Request<T> request, State state) {
+  /** Evaluates the query, and returns the step that responds or waits. */
+  static <T> Uni<Uni<Versioned<T>>> prepare(
+      BlockingQueries queries, Request<T> request, State state) {
     return request
         .observe(state)
         .flatMap(
             seen -> {
               if (!request.isKnown(seen)) {
-                return seen.build(state);
+                return Uni.createFrom().item(seen.build(state));
               }
               Duration timeout = request.options.timeout();
-              return timeout.isZero()
-                  ? Uni.createFrom().item(Versioned.<T>unchanged(state.revision(), seen.version()))
-                  : fingerprint(seen)
-                      .flatMap(
-                          bytes ->
-                              new LongPoll<>(queries, request, state, seen.version(), bytes)
-                                  .start(timeout));
+              if (timeout.isZero()) {
+                Versioned<T> unchanged = Versioned.unchanged(state.revision(), seen.version());
+                return Uni.createFrom().item(Uni.createFrom().item(unchanged));
+              }
+              return fingerprint(seen)
+                  .map(
+                      bytes ->
+                          new LongPoll<>(queries, request, state, seen.version(), bytes)
+                              .start(timeout));
             });
   }
 
@@ -75,18 +86,31 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
     return bytes == null ? Uni.createFrom().nullItem() : Workers.run(seen.slow(), bytes);
   }
 
+  /** Keeps only what waiting needs. The state itself would retain data that is replaced later. */
+  private void advanceTo(State state) {
+    revision = state.revision();
+    Path path = request.point.path();
+    existingDepth = path.depth();
+    while (existingDepth > 0 && state.tree().find(path.ancestor(existingDepth)) == null) {
+      existingDepth--;
+    }
+  }
+
+  @Override
+  protected void retain(WaitingCalls.Ticket entered) {
+    if (fingerprint != null && fingerprint.length > SMALL_FINGERPRINT_BYTES) {
+      entered.retain(fingerprint, fingerprint.length);
+    }
+  }
+
   @Override
   protected void await() {
-    watch(request.point, state.revision());
-    request.query.dependencies().forEach(point -> watch(point, state.revision()));
+    watch(request.point, revision);
+    request.query.dependencies().forEach(point -> watch(point, revision));
     // An absent node gets no event when its namespace is deleted, so watch its nearest ancestor.
     Path path = request.point.path();
-    int depth = path.depth();
-    while (depth > 0 && state.tree().find(path.ancestor(depth)) == null) {
-      depth--;
-    }
-    if (depth < path.depth()) {
-      watch(WatchPoint.node(path.ancestor(depth)), state.revision());
+    if (existingDepth < path.depth()) {
+      watch(WatchPoint.node(path.ancestor(existingDepth)), revision);
     }
   }
 
@@ -106,7 +130,7 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
 
   private void proceed(State now, Observation<T> seen, boolean same) {
     if (same) {
-      state = now;
+      advanceTo(now);
       version = seen.version();
       request.subscription.has(version);
       await();
@@ -117,6 +141,6 @@ final class LongPoll<T> extends Wait<Versioned<T>> {
 
   @Override
   protected Versioned<T> timedOut() {
-    return Versioned.unchanged(state.revision(), version);
+    return Versioned.unchanged(revision, version);
   }
 }

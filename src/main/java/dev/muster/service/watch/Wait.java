@@ -52,10 +52,14 @@ public abstract class Wait<T> {
     return 1;
   }
 
+  /** Reports large data that this wait holds to {@link WaitingCalls.Ticket#retain}. */
+  protected void retain(WaitingCalls.Ticket entered) {}
+
   /** Takes the ticket early, before work that must not happen if the wait would be rejected. */
   protected final WaitingCalls.Ticket reserve() {
     if (ticket == null) {
       ticket = queries.waiting().enter(call, weight());
+      retain(ticket);
     }
     return ticket;
   }

@@ -1,5 +1,7 @@
 package dev.muster.service.watch;
 
+import dev.muster.memory.Account;
+import dev.muster.memory.Heap;
 import dev.muster.service.Call;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.RequestLimits;
@@ -10,10 +12,20 @@ import jakarta.inject.Singleton;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
-/** Limits the calls that wait, per address and in total, and releases them when the node stops. */
+/**
+ * Limits the calls that wait, by their memory, per address and in total, and releases them when the
+ * node stops.
+ */
 @Singleton
 public class WaitingCalls {
+  /** A waiting HTTP request without its connection. Heap histograms show 7 to 9 KiB. */
+  public static final long CALL_BYTES = 10 << 10;
+
+  /** Each unit of weight after the first, which stands for four more watches. */
+  private static final long WEIGHT_BYTES = 2 << 10;
+
   private final AtomicInteger total = new AtomicInteger();
   private final Set<Ticket> tickets = ConcurrentHashMap.newKeySet();
   private final ConcurrentHashMap<String, Integer> byAddress = new ConcurrentHashMap<>();
@@ -23,6 +35,7 @@ public class WaitingCalls {
   public final class Ticket {
     private final Call call;
     private final int weight;
+    private volatile @Nullable Object retained;
     private volatile Runnable whenDraining = () -> {};
     private volatile Runnable whenAccessChanges = () -> {};
 
@@ -49,9 +62,26 @@ public class WaitingCalls {
       whenAccessChanges = callback;
     }
 
+    /**
+     * Accounts for data that the call holds while it waits, possibly together with other calls. If
+     * it does not fit, ends the registration and fails like {@link #enter}. Call it at most once.
+     */
+    public void retain(Object data, long bytes) {
+      if (!Heap.CLIENTS.tryShare(data, bytes)) {
+        release();
+        throw outOfMemory();
+      }
+      retained = data;
+    }
+
     /** Ends the registration. Idempotent. */
     public void release() {
       if (tickets.remove(this)) {
+        releaseMemory(call, weight);
+        Object data = retained;
+        if (data != null) {
+          Heap.CLIENTS.unshare(data);
+        }
         total.addAndGet(-weight);
         byAddress.computeIfPresent(
             call.caller().address(),
@@ -67,6 +97,7 @@ public class WaitingCalls {
 
   /** Registers a call that counts as several: one for every two paths that it watches. */
   public Ticket enter(Call call, int weight) {
+    reserveMemory(call, weight);
     Ticket ticket = new Ticket(call, weight);
     tickets.add(ticket);
     boolean nodeFull = total.addAndGet(weight) > RequestLimits.WATCHERS_MAX;
@@ -86,6 +117,26 @@ public class WaitingCalls {
             >= RequestLimits.WATCHERS_PER_ADDRESS_MAX) {
       throw tooMany(nodeFull);
     }
+    reserveMemory(call, 1);
+    releaseMemory(call, 1);
+  }
+
+  private void reserveMemory(Call call, int weight) {
+    Account account = call.memory();
+    if (account != null && !account.tryAdd(bytes(weight))) {
+      throw outOfMemory();
+    }
+  }
+
+  private static void releaseMemory(Call call, int weight) {
+    Account account = call.memory();
+    if (account != null) {
+      account.release(bytes(weight));
+    }
+  }
+
+  private static long bytes(int weight) {
+    return CALL_BYTES + (weight - 1) * WEIGHT_BYTES;
   }
 
   /** Runs while the HTTP server is still open, so that every waiting call gets a response. */
@@ -111,6 +162,15 @@ public class WaitingCalls {
 
   public int count() {
     return total.get();
+  }
+
+  private ServiceException outOfMemory() {
+    return new ServiceException(
+            ErrorCode.TOO_MANY_WATCHERS,
+            "This node has no memory for another waiting request. Try another node, or give this"
+                + " one more heap.")
+        .with("max", count())
+        .header("Retry-After", "1");
   }
 
   private static ServiceException tooMany(boolean nodeFull) {

@@ -65,6 +65,21 @@ public final class ClientWatches {
     watches.children.remove(path, client, type.childModes);
   }
 
+  /**
+   * Runs the restoration of a reconnected client's watches, and disconnects the client if they do
+   * not fit. Clients ignore an error here, and would wait for events that never come.
+   */
+  public void restoreAll(Runnable restoration) {
+    try {
+      restoration.run();
+    } catch (ZnodeException error) {
+      if (error.code() == KeeperCode.QUOTA_EXCEEDED) {
+        client.onEventsLost();
+      }
+      throw error;
+    }
+  }
+
   /** Restores a data or child watch after a reconnection, or fires it if a change was missed. */
   public void restore(String path, WatchType type, long seenRevision) {
     Node node = Visibility.find(state, path);

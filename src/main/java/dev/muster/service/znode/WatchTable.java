@@ -1,6 +1,9 @@
 package dev.muster.service.znode;
 
 import dev.muster.core.Limits;
+import dev.muster.memory.Account;
+import dev.muster.memory.ClientMemory;
+import dev.muster.memory.Heap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -11,23 +14,42 @@ import java.util.Set;
 
 /** Watches of one kind, indexed by path and by watcher. Not thread-safe. */
 final class WatchTable<W> {
+  /** A watch on a path that no other client watches, without the path's characters. */
+  private static final long WATCH_BYTES = 256;
+
+  private final Map<W, Account> accounts = new HashMap<>();
   private final Map<String, Map<W, Integer>> byPath = new HashMap<>();
   private final Map<W, Set<String>> byWatcher = new HashMap<>();
 
   /** The number of recursive watches. Without any, events skip the walk over ancestors. */
   private int recursive;
 
-  /** Adds a watch. Fails if the path is too long or the watcher is at its limit. */
+  /** Adds a watch. Fails if the path is too long or the watcher or the node is at its limit. */
   void add(String path, W watcher, int mode) {
     if (path.length() > Limits.PATH_BYTES_MAX) {
       throw new ZnodeException(KeeperCode.BAD_ARGUMENTS);
     }
-    if (byWatcher.getOrDefault(watcher, Set.of()).size() >= ZnodeLimits.WATCHED_PATHS_MAX) {
+    Set<String> watched = byWatcher.getOrDefault(watcher, Set.of());
+    if (!watched.contains(path)
+        && (watched.size() >= ZnodeLimits.WATCHED_PATHS_MAX
+            || !account(watcher).tryAdd(bytes(path)))) {
       throw new ZnodeException(KeeperCode.QUOTA_EXCEEDED);
     }
     int before =
         byPath.computeIfAbsent(path, unwatched -> new LinkedHashMap<>(4)).getOrDefault(watcher, 0);
     set(path, watcher, before, before | mode);
+  }
+
+  private Account account(W watcher) {
+    return accounts.computeIfAbsent(
+        watcher,
+        first ->
+            Heap.CLIENTS.account(ClientMemory.Use.ZOOKEEPER_WATCHES, Account.WATCHES_KEPT_BYTES));
+  }
+
+  /** Allows two bytes for a character, or two copies: each index can hold its own. */
+  private static long bytes(String path) {
+    return WATCH_BYTES + 2L * path.length();
   }
 
   void remove(String path, W watcher, int modes) {
@@ -69,6 +91,7 @@ final class WatchTable<W> {
     Set<String> paths = byWatcher.get(watcher);
     if (paths != null) {
       paths.remove(path);
+      account(watcher).release(bytes(path));
       if (paths.isEmpty()) {
         byWatcher.remove(watcher);
       }
@@ -78,6 +101,10 @@ final class WatchTable<W> {
   void removeAll(W watcher) {
     for (String path : Set.copyOf(byWatcher.getOrDefault(watcher, Set.of()))) {
       remove(path, watcher, WatchMode.ANY);
+    }
+    Account account = accounts.remove(watcher);
+    if (account != null) {
+      account.close();
     }
   }
 

@@ -41,12 +41,19 @@ public final class NacosTestClient implements AutoCloseable {
   }
 
   public NacosTestClient(ChannelCredentials tls, String namespace, String token, String clientId) {
+    this(Arc.container().instance(NacosServer.class).get().port(), tls, namespace, token, clientId);
+  }
+
+  /** Connects to a server in another process. */
+  public NacosTestClient(int port, String namespace) {
+    this(port, InsecureChannelCredentials.create(), namespace, "", "test");
+  }
+
+  private NacosTestClient(
+      int port, ChannelCredentials tls, String namespace, String token, String clientId) {
     this.namespace = namespace;
     this.token = token;
-    channel =
-        Grpc.newChannelBuilderForAddress(
-                "127.0.0.1", Arc.container().instance(NacosServer.class).get().port(), tls)
-            .build();
+    channel = Grpc.newChannelBuilderForAddress("127.0.0.1", port, tls).build();
     stream =
         ClientCalls.asyncBidiStreamingCall(
             channel.newCall(method("BiRequestStream/requestBiStream"), CallOptions.DEFAULT),

@@ -19,6 +19,7 @@ import dev.muster.service.config.DeliveryTracker;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.SecretAccess;
 import dev.muster.service.watch.BlockingQueries;
+import dev.muster.service.watch.Handoff;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
@@ -107,14 +108,15 @@ public class FallbackService {
     return call.perform(Action.BROWSE, Addresses.configs(namespace))
         .run(
             () ->
-                state(call, ReadOptions.LOCAL.atLeast(seen))
-                    .chain(
-                        () ->
-                            queries.poll(
-                                call,
-                                ReadOptions.LOCAL.waitingFor(List.of(UNCHANGED), timeout),
-                                WatchPoint.subtree(NamespaceNodes.configs(namespace)),
-                                poll))
+                Handoff.run(
+                        state(call, ReadOptions.LOCAL.atLeast(seen))
+                            .map(
+                                caughtUp ->
+                                    queries.poll(
+                                        call,
+                                        ReadOptions.LOCAL.waitingFor(List.of(UNCHANGED), timeout),
+                                        WatchPoint.subtree(NamespaceNodes.configs(namespace)),
+                                        poll)))
                     .eventually(poll::end));
   }
 

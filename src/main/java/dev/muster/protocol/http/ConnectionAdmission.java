@@ -1,0 +1,149 @@
+package dev.muster.protocol.http;
+
+import dev.muster.memory.Account;
+import dev.muster.memory.ClientMemory;
+import dev.muster.memory.ClientMemory.Use;
+import dev.muster.memory.Heap;
+import dev.muster.service.watch.WaitingCalls;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.AttributeKey;
+import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Admits HTTP connections while there is memory for them. Thread-safe.
+ *
+ * <p>An admitted connection has reserved enough for one request at a time, including a long poll.
+ * Beyond the limit, a connection from a small reserve serves one request that does not wait, so
+ * probes, heartbeats and administration keep working.
+ */
+final class ConnectionAdmission {
+  static final ConnectionAdmission NODE = new ConnectionAdmission(Heap.CLIENTS);
+
+  /** An idle connection, as measured with a heap histogram. */
+  private static final long CONNECTION_BYTES = 4 << 10;
+
+  private static final long TLS_BYTES = 8 << 10;
+
+  private static final AttributeKey<Admission> KEY =
+      AttributeKey.valueOf(ConnectionAdmission.class, "admission");
+
+  private static final String OVERLOADED =
+      "HTTP/1.1 503 Service Unavailable\r\nRetry-After: 1\r\nConnection: close\r\n"
+          + "Content-Length: 0\r\n\r\n";
+
+  private final ClientMemory memory;
+
+  /** The reserve's connections that have not sent a request yet, oldest first. */
+  private final Set<Admission> silent = new LinkedHashSet<>();
+
+  ConnectionAdmission(ClientMemory memory) {
+    this.memory = memory;
+  }
+
+  /** The memory of one connection. */
+  final class Admission {
+    private final Channel channel;
+    private final Account account;
+    private @Nullable Account reserve;
+    private boolean hasRequest;
+
+    private Admission(Channel channel, Account account) {
+      this.channel = channel;
+      this.account = account;
+    }
+
+    /** Returns the account for waiting requests, which is closed on a reserve connection. */
+    Account account() {
+      return account;
+    }
+
+    /** Returns whether the connection must close after one response. */
+    boolean isReserve() {
+      return reserve != null;
+    }
+
+    /** Protects a reserve connection from being replaced by a newer one. */
+    void requestArrived() {
+      hasRequest = true;
+      if (isReserve()) {
+        synchronized (silent) {
+          silent.remove(this);
+        }
+      }
+    }
+
+    /** Responds without reading a request. A request that has just begun is left to finish. */
+    private void evict() {
+      ChannelHandlerContext encoder = channel.pipeline().context(StrictRequests.ENCODER);
+      if (encoder == null) {
+        var unused = channel.close();
+      } else if (!hasRequest) {
+        channel.config().setAutoRead(false);
+        var unused =
+            encoder
+                .writeAndFlush(Unpooled.copiedBuffer(OVERLOADED, StandardCharsets.US_ASCII))
+                .addListener(ChannelFutureListener.CLOSE);
+      }
+    }
+
+    private void release() {
+      account.close();
+      if (reserve != null) {
+        synchronized (silent) {
+          silent.remove(this);
+          reserve.close();
+        }
+      }
+    }
+  }
+
+  /** Returns the connection's admission, and decides it on the first call. Call on its loop. */
+  Admission of(Channel channel) {
+    Admission known = channel.attr(KEY).get();
+    if (known != null) {
+      return known;
+    }
+    boolean isTls = channel.pipeline().get(SslHandler.class) != null;
+    long bytes = CONNECTION_BYTES + (isTls ? TLS_BYTES : 0) + WaitingCalls.CALL_BYTES;
+    var admission =
+        new Admission(channel, memory.account(Use.HTTP_CONNECTIONS, Account.WATCHES_KEPT_BYTES));
+    channel.attr(KEY).set(admission);
+    if (admission.account.tryAdd(bytes)) {
+      admission.account.release(WaitingCalls.CALL_BYTES); // The account keeps it for a wait.
+    } else {
+      admission.account.close();
+      if (!enterReserve(admission, bytes)) {
+        admission.evict();
+      }
+    }
+    var unused = channel.closeFuture().addListener(closed -> admission.release());
+    return admission;
+  }
+
+  /** Closes silent connections if necessary, so that they cannot occupy the reserve. */
+  private boolean enterReserve(Admission admission, long bytes) {
+    Account reserve = memory.account(Use.HTTP_RESERVE);
+    admission.reserve = reserve;
+    synchronized (silent) {
+      while (!reserve.tryAdd(bytes)) {
+        Iterator<Admission> oldestFirst = silent.iterator();
+        if (!oldestFirst.hasNext()) {
+          return false;
+        }
+        Admission oldest = oldestFirst.next();
+        oldest.release();
+        oldest.channel.eventLoop().execute(oldest::evict);
+      }
+      silent.add(admission);
+      return true;
+    }
+  }
+}

@@ -1,0 +1,147 @@
+package dev.muster.protocol.http;
+
+import dev.muster.memory.Account;
+import dev.muster.service.ErrorCode;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpStatusClass;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.util.ReferenceCountUtil;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Accounts for the requests of one HTTP/1 connection, from their arrival until their response.
+ * Vert.x itself queues pipelined requests without a limit. A request that does not fit gets a 503
+ * in its turn, and the connection closes. {@link BodyBudget} accounts for large bodies.
+ */
+final class RequestAdmission extends ChannelDuplexHandler {
+  /** Covers an ordinary request, such as a heartbeat, which is therefore never rejected. */
+  private static final long EXEMPT_BYTES = 4 << 10;
+
+  private static final long REQUEST_BYTES = 1 << 10;
+  private static final long HEADER_BYTES = 140;
+
+  /** Vert.x buffers this much of a body that no handler reads yet. */
+  private static final long READ_AHEAD_BYTES = 128 << 10;
+
+  /** The heap that one byte of a head can occupy, if all of its headers are as short as can be. */
+  private static final long HEAD_EXPANSION_MAX = 40;
+
+  /** Lets a client that is still sending its body read the response. */
+  private static final long LINGER_MILLIS = 200;
+
+  private final ConnectionAdmission.Admission connection;
+  private final Account account;
+
+  /** The cost of each request that has no complete response yet. */
+  private final Deque<Long> costs = new ArrayDeque<>(1);
+
+  private long requestBytes;
+
+  /** The decoder's line buffer never shrinks. */
+  private long longestLine;
+
+  private boolean isRejected;
+  private boolean isReadingBody;
+
+  RequestAdmission(ConnectionAdmission.Admission connection, Account account) {
+    this.connection = connection;
+    this.account = account;
+  }
+
+  /** Accounts for a head of which only so many bytes have arrived. Returns whether it fits. */
+  boolean admitPartialHead(long bytes) {
+    return fits(bytes * HEAD_EXPANSION_MAX);
+  }
+
+  private boolean fits(long moreBytes) {
+    return account.tryResize(
+        Math.max(0, requestBytes + moreBytes + 2 * longestLine - EXEMPT_BYTES));
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) {
+    if (isRejected) {
+      ReferenceCountUtil.release(message);
+      return;
+    }
+    if (message instanceof HttpRequest request) {
+      connection.requestArrived();
+      long cost = cost(request);
+      if (!fits(cost)) {
+        isRejected = true;
+        context.fireChannelRead(StrictRequestDecoder.placeholder(request, ErrorCode.UNAVAILABLE));
+        context.fireChannelRead(LastHttpContent.EMPTY_LAST_CONTENT);
+        return;
+      }
+      costs.add(cost);
+      requestBytes += cost;
+    }
+    isReadingBody = !(message instanceof LastHttpContent);
+    context.fireChannelRead(message);
+  }
+
+  private long cost(HttpRequest request) {
+    long bytes = REQUEST_BYTES + 3L * request.uri().length();
+    longestLine = Math.max(longestLine, request.uri().length());
+    Iterator<Map.Entry<CharSequence, CharSequence>> headers =
+        request.headers().iteratorCharSequence();
+    while (headers.hasNext()) {
+      Map.Entry<CharSequence, CharSequence> header = headers.next();
+      int length = header.getKey().length() + header.getValue().length();
+      longestLine = Math.max(longestLine, length);
+      bytes += HEADER_BYTES + length;
+    }
+    long body =
+        HttpUtil.isTransferEncodingChunked(request)
+            ? BodyBudget.EXEMPT_BYTES
+            : HttpUtil.getContentLength(request, 0L);
+    return bytes + Math.min(body, READ_AHEAD_BYTES);
+  }
+
+  @Override
+  public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+    boolean isLast = message instanceof LastHttpContent;
+    if (message instanceof HttpResponse response) {
+      if (response.status().codeClass() == HttpStatusClass.INFORMATIONAL) {
+        isLast = false;
+      } else if (connection.isReserve()) {
+        response.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+      }
+    }
+    ChannelPromise written = promise;
+    if (isLast && !costs.isEmpty()) {
+      requestBytes -= costs.remove();
+      fits(0);
+    }
+    if (isLast && connection.isReserve()) {
+      written = promise.unvoid().addListener(sent -> closeAfterResponse(context));
+    }
+    var unused = context.write(message, written);
+  }
+
+  private void closeAfterResponse(ChannelHandlerContext context) {
+    isRejected = true;
+    Runnable close =
+        () -> {
+          var unused = context.close();
+        };
+    long delayMillis = isReadingBody ? LINGER_MILLIS : 0;
+    var unused = context.executor().schedule(close, delayMillis, TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  public void handlerRemoved(ChannelHandlerContext context) {
+    account.close();
+  }
+}

@@ -1,0 +1,80 @@
+package dev.muster.protocol.http;
+
+import dev.muster.ledger.UnavailableException;
+import dev.muster.memory.ClientMemory;
+import dev.muster.memory.Heap;
+import dev.muster.service.Errors;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.util.ReferenceCountUtil;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Bounds the HTTP/1 output that clients have not read yet. It occupies direct memory, and the event
+ * loops stall when that runs out.
+ *
+ * <p>Beyond the budget, a large response is replaced by a 503. A stream, or a client that has not
+ * read its earlier responses, is disconnected.
+ */
+final class ResponseBudget extends ChannelOutboundHandlerAdapter {
+  /** Smaller responses are never rejected, as long as their client keeps reading. */
+  private static final int EXEMPT_BYTES = 16 << 10;
+
+  /** A response's head and queue entries. */
+  private static final int OVERHEAD_BYTES = 512;
+
+  private static final AtomicLong UNSENT = new AtomicLong();
+
+  @Override
+  public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+    long length = message instanceof HttpContent part ? part.content().readableBytes() : 0;
+    boolean isReading = context.channel().isWritable();
+    if (isReading && length <= EXEMPT_BYTES) {
+      var unused = context.write(message, promise);
+    } else if (UNSENT.get() < Heap.UNSENT_BYTES) { // So one response of any size fits.
+      long bytes = length + OVERHEAD_BYTES;
+      UNSENT.addAndGet(bytes);
+      var unused =
+          context.write(message, promise.unvoid().addListener(sent -> UNSENT.addAndGet(-bytes)));
+    } else {
+      Heap.CLIENTS.countRejection(ClientMemory.Use.RESPONSES);
+      ReferenceCountUtil.release(message);
+      if (isReading && message instanceof FullHttpResponse) {
+        var unused = context.write(unavailable(), promise);
+      } else {
+        promise.tryFailure(overloaded());
+        var unused = context.close();
+      }
+    }
+  }
+
+  private static UnavailableException overloaded() {
+    return new UnavailableException(
+        UnavailableException.Outcome.UNKNOWN,
+        "This node is sending too many large responses. Try again.");
+  }
+
+  private static FullHttpResponse unavailable() {
+    String problem = EventStream.json(ProblemDetails.json(Errors.of(overloaded())));
+    var response =
+        new DefaultFullHttpResponse(
+            HttpVersion.HTTP_1_1,
+            HttpResponseStatus.SERVICE_UNAVAILABLE,
+            Unpooled.copiedBuffer(problem, StandardCharsets.UTF_8));
+    response
+        .headers()
+        .set(HttpHeaderNames.CONTENT_TYPE, "application/problem+json")
+        .setInt(HttpHeaderNames.CONTENT_LENGTH, response.content().readableBytes())
+        .setInt(HttpHeaderNames.RETRY_AFTER, 1);
+    return response;
+  }
+}

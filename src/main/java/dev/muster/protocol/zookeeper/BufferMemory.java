@@ -1,0 +1,46 @@
+package dev.muster.protocol.zookeeper;
+
+import dev.muster.memory.Account;
+import dev.muster.memory.ClientMemory;
+import dev.muster.memory.Heap;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** Accounts for one connection's buffers and outstanding requests. Not thread-safe. */
+final class BufferMemory implements AutoCloseable {
+  /** Covers pings and a few small requests, which therefore never close a connection. */
+  private static final long EXEMPT_BYTES = 8 << 10;
+
+  /** An outstanding request without its data. */
+  private static final long REQUEST_BYTES = 512;
+
+  private final Account account = Heap.CLIENTS.account(ClientMemory.Use.ZOOKEEPER_BUFFERS);
+
+  /** The frame lengths of the outstanding requests, oldest first. */
+  private final Deque<Integer> frames = new ArrayDeque<>(1);
+
+  private long frameBytes;
+
+  void received(int frameLength) {
+    frames.add(frameLength);
+    frameBytes += frameLength;
+  }
+
+  /** Returns the memory of the newest requests, which are those without a response. */
+  long requestBytes(int outstanding) {
+    while (frames.size() > outstanding) {
+      frameBytes -= frames.remove();
+    }
+    return frameBytes + outstanding * REQUEST_BYTES;
+  }
+
+  /** Records what the connection holds now, and returns whether the node can afford it. */
+  boolean fits(int outstanding, long bufferBytes) {
+    return account.tryResize(Math.max(0, requestBytes(outstanding) + bufferBytes - EXEMPT_BYTES));
+  }
+
+  @Override
+  public void close() {
+    account.close();
+  }
+}
