@@ -34,6 +34,7 @@ public enum Priority {
   private static final Path LEADER = INTERNAL.child("leader");
   private static final Path COORDINATION = INTERNAL.child("coordination");
   private static final Path DELIVERIES = INTERNAL.child("deliveries");
+  private static final Path INSTANCE_OVERRIDES = INTERNAL.child("instance-overrides");
   private static final List<Path> ADMINISTRATION =
       Stream.of("access", "sso-sessions", "audit", "settings", "namespaces", "hosts")
           .map(INTERNAL::child)
@@ -74,7 +75,9 @@ public enum Priority {
           : leaderTask || ADMINISTRATION.stream().anyMatch(path::isAtOrUnder)) {
         return RECOVERY;
       }
-      boolean updates = exists && (path.isAtOrUnder(SERVICES) || path.isAtOrUnder(INTERNAL));
+      boolean updates =
+          path.isAtOrUnder(INSTANCE_OVERRIDES)
+              || (exists && (path.isAtOrUnder(SERVICES) || path.isAtOrUnder(INTERNAL)));
       boolean small = growthBytes <= STATUS_BYTES_MAX;
       // Delivery records have their own quota, and the failures among them halt rollouts.
       return path.isAtOrUnder(DELIVERIES)

@@ -112,6 +112,9 @@ class FullClusterIT {
     }
     json("PUT", "/v1/agent/service/register", "{'Name':'web','Port':80,'Check':{'TTL':'10m'}}")
         .expect(200);
+    String nacosInstance =
+        "/nacos/v1/ns/instance?serviceName=pay&ip=10.0.0.3&port=80&ephemeral=false";
+    call("POST", nacosInstance, "").expect(200);
     String consulSession =
         json("PUT", "/v1/session/create", "{}").expect(200).json().path("ID").asText();
     for (String key : List.of("held", "released")) {
@@ -148,6 +151,7 @@ class FullClusterIT {
           assertTrue(isCritical(INSTANCES + "failing"));
         });
     steps.add(() -> call("PUT", INSTANCES + "draining/drain", "").expect(200));
+    steps.add(() -> call("PUT", nacosInstance + "&enabled=false", "").expect(200));
     steps.add(
         () -> json("PUT", API + "/hosts/10.0.0.1/maintenance", "{'reason':'kernel'}").expect(200));
     steps.add(
@@ -188,6 +192,7 @@ class FullClusterIT {
     steps.add(() -> call("DELETE", NS + "/history/quiet", "").expect(200));
     steps.add(() -> call("DELETE", API + "/namespaces/old?force=true", "").expect(200));
     steps.add(this::zooKeeperDeletes);
+    steps.add(() -> call("PUT", NS + "/configs/more", "x".repeat(50_000)).expect(507));
     steps.add(() -> setBudget(2 * LIMIT_BYTES));
     assertAll(
         steps.stream()
@@ -213,7 +218,10 @@ class FullClusterIT {
               session
                   .client()
                   .create(
-                      "/more", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
+                      "/more",
+                      new byte[50_000],
+                      ZooDefs.Ids.OPEN_ACL_UNSAFE,
+                      CreateMode.PERSISTENT));
       session.client().delete("/fill/0", -1);
     }
   }

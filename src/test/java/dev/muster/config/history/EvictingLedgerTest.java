@@ -112,6 +112,17 @@ class EvictingLedgerTest {
   }
 
   @Test
+  void aDeletedSecretIsForgottenLast() {
+    await(publish("password", 10, ItemMetadata.NONE.secretIf(true)));
+    delete("password");
+    for (int i = 0; i < 40; i++) {
+      put("busy", 50_000);
+    }
+    assertTrue(ledger.evictions() > 0);
+    assertTrue(Releases.wasSecret(store.local(), "n", "password"));
+  }
+
+  @Test
   void historyYieldsToDataThatHasNone() {
     put("old", 200_000);
     delete("old");
@@ -164,12 +175,15 @@ class EvictingLedgerTest {
     put("more", 5_000);
   }
 
-  /** Skips validation, which would move large contents to another thread. */
   private CompletableFuture<Outcome> publish(String item, int bytes) {
+    return publish(item, bytes, ItemMetadata.NONE);
+  }
+
+  /** Skips validation, which would move large contents to another thread. */
+  private CompletableFuture<Outcome> publish(String item, int bytes, ItemMetadata metadata) {
     Content content = new Content("text/plain", Bytes.utf8("x".repeat(bytes)));
     var edition =
-        new Edit.Edition(
-            content, ItemMetadata.NONE, Releases.Action.PUBLISHED, 0, Edit.Check.ALL, true);
+        new Edit.Edition(content, metadata, Releases.Action.PUBLISHED, 0, Edit.Check.ALL, true);
     var attributes = TreePMap.singleton(Configs.CONTENT_TYPE, content.type());
     return Writes.run(
         publishing,
