@@ -70,6 +70,9 @@ final class CompareOutput {
     for (Report.Unreadable each : report.unreadable()) {
       lines.add("Cannot compare " + each.subject() + ": " + each.reason());
     }
+    if (lines.stream().anyMatch(line -> line.contains(Comparison.MASKED))) {
+      lines.add("Values that may be secret are masked. --show-secrets prints them.");
+    }
     lines.addAll(report.coverage());
     lines.add(
         "Subjects: %d. Values: %d. Excluded: %d. Unreadable: %d. Differences: %d."

@@ -16,6 +16,7 @@ import io.restassured.RestAssured;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,7 +74,7 @@ class CompareTest {
     environment.put("MUSTER_URL", "http://127.0.0.1:" + RestAssured.port);
     environment.put("MUSTER_NAMESPACE", namespace);
     environment.put("MUSTER_TOKEN", token);
-    old = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    old = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     old.createContext(
         "/",
         exchange -> {
@@ -213,7 +214,7 @@ class CompareTest {
         service OPS@@web instance 127.0.0.2:80 in DEFAULT
           weight: old "2.0", Muster "1.0"
         """,
-        exits(1, "nacos", "--nacos-namespace=dev").out.split("\nEvery ", -1)[0]);
+        exits(1, "nacos", "--nacos-namespace=dev").out.split("\nValues that ", -1)[0]);
     assertEquals("Bearer jwt", header(config.formatted("OPS", "b.yaml"), "Authorization"));
   }
 
@@ -231,11 +232,11 @@ class CompareTest {
     responses.put("GET /configs/shop/east/log.yml", "{'configurations': {'content': 'a: 1'}}");
     assertEquals(
         """
-        shop/east/log.yml
-          only on the old server
-
         shop/west/application
           timeout: old "5", Muster "6"
+
+        shop/east/log.yml
+          only on the old server
 
         Applications: shop
         Clusters: default east west

@@ -33,11 +33,11 @@ public final class ApolloReader {
       List<String> moreClusters,
       List<String> moreNamespaces) {
     Set<String> apps = new TreeSet<>(moreApps);
-    Set<String> clusters = new TreeSet<>(moreClusters);
-    clusters.add("default");
     Set<String> shared = new TreeSet<>(moreNamespaces);
     shared.add("application");
     Map<String, Set<String>> own = new TreeMap<>();
+    Map<String, Set<String>> appClusters = new TreeMap<>();
+    Map<String, Set<String>> namespaceClusters = new TreeMap<>();
     Set<String> secrets = new TreeSet<>();
     for (Item item : muster.items(false)) {
       List<String> path = item.segments();
@@ -46,8 +46,9 @@ public final class ApolloReader {
         shared.add(namespace);
       } else if ((path.size() == 2 || path.size() == 3) && item.file().contains(".")) {
         apps.add(path.get(0));
-        // A cluster of one application also selects the public namespaces of the others.
-        clusters.addAll(path.subList(1, path.size() - 1));
+        List<String> cluster = path.subList(1, path.size() - 1);
+        appClusters.computeIfAbsent(path.get(0), app -> new TreeSet<>()).addAll(cluster);
+        namespaceClusters.computeIfAbsent(namespace, name -> new TreeSet<>()).addAll(cluster);
         own.computeIfAbsent(path.get(0), app -> new TreeSet<>()).add(namespace);
         if (item.secret()) {
           secrets.add(namespace);
@@ -56,22 +57,23 @@ public final class ApolloReader {
     }
     List<Query> queries = new ArrayList<>();
     Set<String> allNamespaces = new TreeSet<>();
+    Set<String> allClusters = new TreeSet<>();
     for (String app : apps) {
       Set<String> namespaces = new TreeSet<>(shared);
       namespaces.addAll(own.getOrDefault(app, Set.of()));
       allNamespaces.addAll(namespaces);
-      for (String cluster : clusters) {
-        for (String namespace : namespaces) {
-          boolean secret = secrets.contains(namespace) || Secrets.isSensitiveName(namespace);
-          queries.add(
-              Query.of(
-                  app + "/" + cluster + "/" + namespace,
-                  server -> {
-                    var response = server.get("/configs/%s/%s/%s", app, cluster, namespace);
-                    return response.isMissing()
-                        ? Optional.empty()
-                        : Optional.of(Value.fields(response.json("/configurations"), secret));
-                  }));
+      for (String namespace : namespaces) {
+        Set<String> clusters = new TreeSet<>(moreClusters);
+        clusters.add("default");
+        clusters.addAll(appClusters.getOrDefault(app, Set.of()));
+        if (shared.contains(namespace) && !namespace.equals("application")) {
+          // A client's cluster also selects among the owner's releases of a public namespace.
+          clusters.addAll(namespaceClusters.getOrDefault(namespace, Set.of()));
+        }
+        allClusters.addAll(clusters);
+        boolean secret = secrets.contains(namespace) || Secrets.isSensitiveName(namespace);
+        for (String cluster : clusters) {
+          queries.add(query(app, cluster, namespace, secret));
         }
       }
     }
@@ -81,10 +83,21 @@ public final class ApolloReader {
         queries,
         List.of(
             "Applications: " + String.join(" ", apps),
-            "Clusters: " + String.join(" ", clusters),
+            "Clusters: " + String.join(" ", allClusters),
             "Namespaces: " + String.join(" ", allNamespaces),
             "Apollo's client API cannot list them, so these come from Muster's items. Add others"
                 + " with --app, --cluster and --apollo-namespace. Gray releases are not compared."));
+  }
+
+  private static Query query(String app, String cluster, String namespace, boolean secret) {
+    return Query.of(
+        app + "/" + cluster + "/" + namespace,
+        server -> {
+          var response = server.get("/configs/%s/%s/%s", app, cluster, namespace);
+          return response.isMissing()
+              ? Optional.empty()
+              : Optional.of(Value.fields(response.json("/configurations"), secret));
+        });
   }
 
   /** Signs a request for {@code .../APP/CLUSTER/NAMESPACE} if the application has a key. */

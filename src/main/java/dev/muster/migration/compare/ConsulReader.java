@@ -85,8 +85,6 @@ public final class ConsulReader {
               field ->
                   !field.getKey().startsWith("Meta.") && field.getValue().text().matches("|false"));
       fields.keySet().removeAll(Set.of("CreateIndex", "ModifyIndex", "Address"));
-      // Consul derives these two from Address and Port.
-      fields.keySet().removeIf(key -> key.matches("TaggedAddresses\\.[lw]an_ipv[46]\\..*"));
       List<String> statuses = entry.path("Checks").findValuesAsText("Status");
       String health =
           Stream.of("critical", "warning").filter(statuses::contains).findFirst().orElse("passing");

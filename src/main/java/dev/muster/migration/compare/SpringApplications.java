@@ -20,7 +20,8 @@ final class SpringApplications {
   private static final Pattern EXTENSION = Pattern.compile("\\.(ya?ml|properties)$");
   private static final String VALUE =
       "(?:\\[\\d+])?[\"']?[ \\t]*[:=]([^#\\n]*+(?:\\s+- [^#\\n]*)*+)";
-  private static final Pattern ON_PROFILE = Pattern.compile("(?i)(?:on-?profile|profiles)" + VALUE);
+  private static final Pattern ON_PROFILE =
+      Pattern.compile("(?im)(?:\\bon-?profile|^(?:spring\\.|[ ]{1,8})profiles)" + VALUE);
   private static final Pattern ON_PLATFORM = Pattern.compile("(?i)on-?cloud-?platform" + VALUE);
   private static final Pattern NAME = Pattern.compile("(?U)\\w[\\w.-]*");
 

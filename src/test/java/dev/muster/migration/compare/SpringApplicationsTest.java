@@ -38,6 +38,7 @@ class SpringApplicationsTest {
     String content =
         """
         spring.config.activate.on-profile: docker # comment
+        partner-profiles: partners.json
         ---
         spring:
           config:
