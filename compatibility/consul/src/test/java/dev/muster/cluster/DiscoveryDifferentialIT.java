@@ -162,7 +162,7 @@ class DiscoveryDifferentialIT {
   }
 
   /** Drops indexes, a node's generated fields, and the difference between null and empty. */
-  private static Object normalize(JsonNode json) {
+  static Object normalize(JsonNode json) {
     if (json.isArray()) {
       return json.valueStream().map(DiscoveryDifferentialIT::normalize).toList();
     }

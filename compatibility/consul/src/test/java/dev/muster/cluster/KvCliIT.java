@@ -122,7 +122,7 @@ class KvCliIT {
         .sum();
   }
 
-  private ConsulCli lock(String script) {
+  private Program lock(String script) {
     return ConsulCli.start(muster, "lock", "-monitor-retry=30", "job", script);
   }
 

@@ -6,6 +6,8 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The servers that all tests share. They start on first use and end with the test JVM. */
 final class Servers {
@@ -19,6 +21,7 @@ final class Servers {
       ports { http = %d, server = %d, serf_lan = %d, serf_wan = -1, dns = -1, grpc = -1 }
       """;
 
+  private static final List<Integer> DNS_PORTS = new ArrayList<>();
   private static MusterCluster cluster;
   private static URI consul;
 
@@ -28,6 +31,11 @@ final class Servers {
   static synchronized MusterCluster cluster() {
     if (cluster == null) {
       cluster = new MusterCluster(3, newDirectory("data"), Path.of("target", "muster"));
+      for (MusterProcess node : cluster.nodes()) {
+        DNS_PORTS.add(Ports.free());
+        node.set("muster.dns.enabled", "true")
+            .set("muster.dns.port", DNS_PORTS.get(DNS_PORTS.size() - 1).toString());
+      }
     }
     return cluster.start();
   }
@@ -36,6 +44,11 @@ final class Servers {
   static URI muster() {
     MusterProcess leader = cluster().leader();
     return cluster.nodes().stream().filter(node -> node != leader).findFirst().orElseThrow().uri();
+  }
+
+  static List<Integer> dnsPorts() {
+    cluster();
+    return DNS_PORTS;
   }
 
   /** Kills the leader with SIGKILL and waits for its successor. */
@@ -48,7 +61,7 @@ final class Servers {
   static synchronized URI consul() {
     if (consul == null) {
       URI address = URI.create("http://127.0.0.1:" + Ports.free());
-      ConsulCli agent =
+      Program agent =
           ConsulCli.start(
               address,
               "agent",
