@@ -1,6 +1,7 @@
 package dev.muster.protocol.dns;
 
 import dev.muster.discovery.AgentOptions;
+import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.Health;
 import dev.muster.protocol.dns.Zone.Found;
 import dev.muster.service.agent.Extras;
@@ -118,7 +119,7 @@ final class ConsulZone implements Authority {
   }
 
   private List<ServiceView> services(Snapshot snapshot, ConsulName asked) {
-    return snapshot.servicesIgnoringCase(consul.namespace(), asked.subject());
+    return snapshot.servicesIgnoringCase(consul.namespace(), ForeignNames.escape(asked.subject()));
   }
 
   private Found service(Snapshot snapshot, ConsulName asked, Name name, int type) {

@@ -1,6 +1,7 @@
 package dev.muster.protocol.dns;
 
 import dev.muster.discovery.AgentOptions;
+import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.Selection;
 import dev.muster.selector.Selector;
@@ -189,7 +190,8 @@ final class Zone implements Authority {
     if (asked.service().isEmpty()) {
       return new Resolved(asked, null, name);
     }
-    NameMatch service = NameMatch.find(snapshot.services(namespace), asked.service());
+    NameMatch service =
+        NameMatch.find(snapshot.services(namespace), ForeignNames.escape(asked.service()));
     if (service.name() == null || service.name().equals(AgentOptions.NODES_SERVICE)) {
       return service.emptyNonTerminal() && asked.demands().isEmpty() && asked.port() == null
           ? new Resolved(asked, null, name)

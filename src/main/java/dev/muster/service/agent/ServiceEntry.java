@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.access.Address;
 import dev.muster.core.Stat;
 import dev.muster.discovery.AgentOptions;
+import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.Instance;
 import dev.muster.discovery.InstanceKey;
@@ -138,7 +139,7 @@ public final class ServiceEntry {
   }
 
   public String name() {
-    return service.name();
+    return ForeignNames.unescape(service.name());
   }
 
   public String id() {

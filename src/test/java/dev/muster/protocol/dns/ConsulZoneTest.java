@@ -6,6 +6,8 @@ import static dev.muster.protocol.dns.DnsWorld.telling;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.core.Command;
+import dev.muster.core.Feature;
 import dev.muster.discovery.Health;
 import java.io.IOException;
 import java.util.Map;
@@ -84,6 +86,23 @@ class ConsulZoneTest {
       """)
   void answers(String name, String type, String expected) throws IOException {
     assertEquals(expected, ask(name, type));
+  }
+
+  @Test
+  void handlesSpacesPortZeroAndLongMetadata() throws IOException {
+    world.ledger.submit(new Command.EnableFeature(Feature.EXTENDED_CATALOG)).join();
+    world.put("my$20app", "a", at("10.0.0.1", 80));
+    world.put(
+        "my$20app",
+        "worker",
+        telling(at("10.0.0.2", 0), null, Map.of("long", "x".repeat(2_000), "short", "y")));
+
+    assertEquals("NOERROR 10.0.0.1, 10.0.0.2", ask("my app.service.consul", "A"));
+    assertEquals("NOERROR 10.0.0.1, 10.0.0.2", ask("my app.shop.muster", "A"));
+    assertEquals("NOERROR 0 1 80 0a000001.addr.muster.", ask("my app.shop.muster", "SRV"));
+    assertEquals(
+        "NOERROR \"id=worker\" \"address=10.0.0.2\" \"port=0\" \"weight=1\" \"metadata.short=y\"",
+        ask("worker.id.my app.shop.muster", "TXT"));
   }
 
   @Test

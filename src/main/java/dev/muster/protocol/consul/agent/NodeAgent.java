@@ -3,6 +3,7 @@ package dev.muster.protocol.consul.agent;
 import dev.muster.core.Limits;
 import dev.muster.discovery.AgentOptions;
 import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.Instance;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.LeaseReports;
@@ -131,7 +132,9 @@ final class NodeAgent {
       Consumer<Extras> describeNode,
       CheckBatch checks) {
     String id = service.serviceId();
-    var key = new InstanceKey(namespace, service.serviceName(), InstanceIds.of(node, id));
+    var key =
+        new InstanceKey(
+            namespace, ForeignNames.escape(service.serviceName()), InstanceIds.of(node, id));
     Instance instance = service.toInstance(node, nodeAddress);
     return write(
             key,

@@ -4,6 +4,7 @@ import static dev.muster.protocol.consul.agent.Fields.or;
 
 import dev.muster.discovery.AgentOptions;
 import dev.muster.discovery.DiscoveryLimits;
+import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.Instance;
 import dev.muster.discovery.InstanceStatus;
@@ -53,7 +54,7 @@ final class RegistrationEditor {
    */
   RegistrationEditor(String service, String serviceId, Registration current, boolean extended) {
     this.extended = extended;
-    this.service = service;
+    this.service = ForeignNames.unescape(service);
     this.serviceId = serviceId;
     this.instance = current.instance();
     this.extras = new Extras(instance.metadata());
@@ -136,9 +137,7 @@ final class RegistrationEditor {
         id,
         new CheckLabel(
             id,
-            or(
-                check.name(),
-                CheckLabel.defaultName(extras.text(Extras.Key.OWNER, service).split("/", 2)[0])),
+            or(check.name(), CheckLabel.defaultName(ownerName())),
             or(check.notes(), ""),
             component,
             "",
@@ -205,7 +204,7 @@ final class RegistrationEditor {
     return new Registration(
         new Instance(
             extras.has(Extras.Key.NO_ADDRESS) ? host : instance.address(),
-            instance.port(),
+            extended && extras.has(Extras.Key.NO_PORT) ? 0 : instance.port(),
             instance.ports(),
             instance.weight(),
             instance.zone(),
@@ -216,6 +215,12 @@ final class RegistrationEditor {
         List.copyOf(specs.values()),
         presence,
         new AgentOptions(host, reported, removeAfterMillis));
+  }
+
+  private String ownerName() {
+    return extras.has(Extras.Key.OWNER)
+        ? ForeignNames.unescape(extras.text(Extras.Key.OWNER, "").split("/", 2)[0])
+        : service;
   }
 
   private boolean isLeased() {

@@ -1,6 +1,7 @@
 package dev.muster.protocol.consul.catalog;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.muster.discovery.ForeignNames;
 import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulQuery;
 import dev.muster.protocol.http.HttpResult;
@@ -56,7 +57,7 @@ class CatalogQueries {
       Exchange exchange,
       boolean tracked,
       BiFunction<Stream<ServiceEntry>, Criteria, Stream<ObjectNode>> render) {
-    String name = exchange.path("service");
+    String name = ForeignNames.escape(exchange.path("service"));
     Criteria criteria = Criteria.of(exchange);
     Function<Stream<ServiceView>, Object> response =
         services -> criteria.filter(render.apply(criteria.select(services), criteria));

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.muster.discovery.ForeignNames;
 import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulQuery;
 import dev.muster.protocol.consul.ConsulRoutes;
@@ -77,7 +78,7 @@ class CatalogRoutes implements ConsulRoutes {
     for (ServiceView service : namespace.services().toList()) {
       if (criteria.selectsAll()) {
         services.put(
-            service.name(),
+            ForeignNames.unescape(service.name()),
             tagCache.get(service.identity(), key -> tags(ServiceEntry.all(service))));
       } else {
         var found =
@@ -86,7 +87,7 @@ class CatalogRoutes implements ConsulRoutes {
                 .filter(entry -> filter.test(documents.catalogService(entry)))
                 .toList();
         if (!found.isEmpty()) {
-          services.put(service.name(), tags(found.stream()));
+          services.put(ForeignNames.unescape(service.name()), tags(found.stream()));
         }
       }
     }

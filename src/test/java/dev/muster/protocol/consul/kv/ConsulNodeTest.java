@@ -26,6 +26,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -246,6 +247,19 @@ class ConsulNodeTest {
     api.put(REGISTER, "{'ID':'second','Name':'REDIS'}");
     assertEquals(
         List.of("redis", "second"), api.json("health/service/redis").getList("Service.ID"));
+  }
+
+  @Test
+  void aServiceMayHaveAnyNameAndNoPort() {
+    api.put(REGISTER, "{'ID':'w','Name':'my app','Check':{'TTL':'5m'}}");
+    api.put("agent/check/pass/service:w", "");
+    assertEquals(Set.of("my app"), api.json("catalog/services").getMap("").keySet());
+    assertEquals(
+        List.of("my app"), api.json("health/service/My%20App?passing").getList("Service.Service"));
+    assertEquals(
+        0,
+        JsonPath.from(api.rest("GET", "/services/my$20app/instances/127.0.0.1:w", ""))
+            .getInt("port"));
   }
 
   @Test
