@@ -33,9 +33,11 @@ record Program(Process process, Path log) implements AutoCloseable {
 
   /** Waits for the program to succeed, and returns its output. */
   String finish() {
-    try (this) {
+    try {
       assertEquals(0, awaitExit(), this::output);
       return output();
+    } finally {
+      close();
     }
   }
 
