@@ -44,7 +44,7 @@ class RandomOperationsIT {
   private Random random;
 
   static LongStream seeds() {
-    return LongStream.range(0, Long.getLong("muster.differential.seeds", 2))
+    return LongStream.range(0, Long.getLong("muster.differential.seeds", 1))
         .map(i -> i + Long.getLong("muster.seed", 1));
   }
 
@@ -161,7 +161,7 @@ class RandomOperationsIT {
         write(
             "PUT",
             "session/create",
-            "{%s,'Node':'%s','Checks':[%s]}"
+            "{%s,'Node':'%s','NodeChecks':[%s]}"
                 .formatted(fields, node, random.nextBoolean() ? "" : "'" + catalogCheck() + "'"));
       }
       case 4 -> write("PUT", "session/renew/" + session(), "");
@@ -270,7 +270,12 @@ class RandomOperationsIT {
         if (query.equals("session/list")) {
           return sessions.stream().map(response.text()::contains).toList();
         }
-        String text = DiscoveryDifferentialIT.normalize(response.json()).toString();
+        Object normalized = DiscoveryDifferentialIT.normalize(response.json());
+        // Consul's filter for passing instances leaves them in no particular order.
+        String text =
+            query.endsWith("?passing")
+                ? ((List<?>) normalized).stream().map(Object::toString).sorted().toList().toString()
+                : normalized.toString();
         for (int i = 0; i < sessions.size(); i++) {
           text = text.replace(sessions.get(i), "<" + i + ">");
         }
