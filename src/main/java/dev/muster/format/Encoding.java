@@ -37,6 +37,11 @@ public final class Encoding {
     }
   }
 
+  /** Returns whether the content type or a byte order mark names the charset. */
+  public static boolean isDeclared(String contentType, byte[] content) {
+    return CHARSET.matcher(contentType).find() || startsWith(content, BOM.getBytes(UTF_8));
+  }
+
   /**
    * Decodes text, keeping a byte order mark.
    *

@@ -32,6 +32,11 @@ public record Property(String key, String value, Kind kind, int line, int column
     }
   }
 
+  /** Returns a copy with a string value. */
+  public Property withText(String text) {
+    return new Property(key, text, Kind.STRING, line, column);
+  }
+
   /** Whether it says the same as another, wherever that stands. */
   public boolean saysSame(Property other) {
     return kind == other.kind && value.equals(other.value);

@@ -31,6 +31,13 @@ final class ActiveProfiles {
     return new ActiveProfiles(layers).expand(requested);
   }
 
+  /** Like {@link #of}, but Config Server puts included profiles above the requested ones. */
+  static List<String> ofConfigServer(List<String> requested, List<Layer> layers) {
+    ActiveProfiles profiles = new ActiveProfiles(layers);
+    requested.forEach(profiles::activate);
+    return profiles.expand(requested);
+  }
+
   private List<String> expand(List<String> requested) {
     highestFirst.forEach(layer -> names(layer, PREFIX + "include").forEach(this::activate));
     (requested.isEmpty() ? names(PREFIX + "active") : requested).forEach(this::activate);

@@ -6,6 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Selects an effective configuration.
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
  * @param items additional layers below the application's; a name that ends in {@code ?} is optional
  * @param extensions the file extensions of the application's layers, lowest first
  * @param sharedApps other applications whose files apply below this one's, lowest first
+ * @param configServer null for Muster's own rules
  */
 public record Client(
     String namespace,
@@ -24,7 +26,8 @@ public record Client(
     SortedMap<String, String> labels,
     List<String> items,
     List<String> extensions,
-    List<String> sharedApps) {
+    List<String> sharedApps,
+    @Nullable ConfigServerRules configServer) {
   /** The extensions a layer may have, in their default order. */
   public static final List<String> EXTENSIONS =
       List.of("conf", "json", "toml", "yaml", "yml", "properties");
@@ -50,7 +53,7 @@ public record Client(
       SortedMap<String, String> labels,
       List<String> items,
       List<String> extensions) {
-    this(namespace, app, profiles, labels, items, extensions, List.of());
+    this(namespace, app, profiles, labels, items, extensions, List.of(), null);
   }
 
   /** Returns the shared applications followed by this one. */
@@ -65,7 +68,7 @@ public record Client(
   }
 
   Client withLabels(SortedMap<String, String> other) {
-    return new Client(namespace, app, profiles, other, items, extensions, sharedApps);
+    return new Client(namespace, app, profiles, other, items, extensions, sharedApps, configServer);
   }
 
   /** Returns whether the name follows {@link #PROFILE_RULE}. */

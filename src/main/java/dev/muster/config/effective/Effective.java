@@ -99,13 +99,4 @@ public record Effective(
     properties.forEach((key, setting) -> values.put(key, setting.property()));
     return values;
   }
-
-  /**
-   * Replaces the references in a text with these properties. Unknown ones stay as written.
-   *
-   * @throws EffectiveException if they are cyclic or exceed a limit
-   */
-  public String interpolate(String text) {
-    return new References(Merge.of(layers.layers())::get).interpolate(text);
-  }
 }

@@ -33,16 +33,21 @@ public class EffectiveConfigs {
 
   /** As {@link #layers(State, Client)}, with the secrets and canaries of a caller. */
   public Layers layers(State state, Client client, Viewer viewer) {
-    return LayerSearch.find(
-        state, client, viewer, decrypting(state, client.namespace(), parsed::get));
+    ParsedItems items = parsed.of(client);
+    Layers layers =
+        LayerSearch.find(
+            state, client, viewer, decrypting(state, client.namespace(), items, items::get));
+    ConfigServerRules rules = client.configServer();
+    return rules == null ? layers : EncryptedValues.decrypt(layers, rules.cipher(), viewer);
   }
 
   /** What is secret is parsed each time: nothing of it is kept. */
-  private ParsedItems.Reader decrypting(State state, String namespace, ParsedItems.Reader plain) {
+  private ParsedItems.Reader decrypting(
+      State state, String namespace, ParsedItems parser, ParsedItems.Reader plain) {
     return (item, node) -> {
       Content content = Content.of(node);
       return content.isSealed()
-          ? ParsedItem.of(
+          ? parser.parse(
               item, content.with(secrets.open(state, namespace, item, content.data()), false))
           : plain.read(item, node);
     };
@@ -53,8 +58,13 @@ public class EffectiveConfigs {
    * read since they were changed.
    */
   public @Nullable Layers layersAtOnce(State state, Client client, Viewer viewer) {
+    ConfigServerRules rules = client.configServer();
+    if (rules != null && rules.hasWildcards()) {
+      return null;
+    }
     try {
-      return LayerSearch.find(state, client, viewer, parsed.atOnce());
+      Layers layers = LayerSearch.find(state, client, viewer, parsed.of(client).atOnce());
+      return rules != null && EncryptedValues.areIn(layers, rules.cipher()) ? null : layers;
     } catch (ParsedItems.TooLongException unparsed) {
       return null;
     }
@@ -63,7 +73,7 @@ public class EffectiveConfigs {
   /** As {@link #layers}, of a state that nobody will ask for again: nothing of it is kept. */
   public Layers layersOnce(State state, Client client, Viewer viewer) {
     return LayerSearch.find(
-        state, client, viewer, decrypting(state, client.namespace(), parsed::once));
+        state, client, viewer, decrypting(state, client.namespace(), parsed, parsed::once));
   }
 
   /** Whether merging these takes long. */
@@ -95,7 +105,7 @@ public class EffectiveConfigs {
         written,
         mayReveal,
         parsed.atOnce(),
-        decrypting(state, namespace, parsed::get));
+        decrypting(state, namespace, parsed, parsed::get));
   }
 
   /** What looks for a key in all items of a namespace, once; that takes long. */

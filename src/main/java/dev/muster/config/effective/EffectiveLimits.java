@@ -17,6 +17,15 @@ public final class EffectiveLimits {
   /** Items that one configuration is made of, each inclusion counted. */
   public static final int LAYERS_MAX = 256;
 
+  /** Documents that a Spring client's search reads, active or not. Also bounds its imports. */
+  public static final int SPRING_DOCUMENTS_MAX = 1_024;
+
+  /** Folders that one wildcard of a search path is tried on. */
+  public static final int FOLDERS_MAX = 10_000;
+
+  /** The {@code {cipher}} values of one configuration, each of which costs an RSA operation. */
+  public static final int ENCRYPTED_VALUES_MAX = 1_000;
+
   public static final int INCLUDE_DEPTH_MAX = 16;
 
   /** Items of one name that differ in what they demand of labels. */

@@ -21,4 +21,12 @@ public record Layer(
     boolean isSecret,
     boolean isCanary,
     int prefixRank,
-    Map<String, Property> properties) {}
+    Map<String, Property> properties) {
+  /** The reason of a Spring client's layer that {@code muster.include} brings in. */
+  public static final String INCLUDED = "included";
+
+  Layer withSecrets(Map<String, Property> decrypted) {
+    return new Layer(
+        item, section, revision, contentType, why, true, isCanary, prefixRank, decrypted);
+  }
+}

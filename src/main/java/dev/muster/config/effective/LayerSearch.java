@@ -4,23 +4,16 @@ import static dev.muster.config.effective.EffectiveException.checkLimit;
 
 import dev.muster.config.Namespaces;
 import dev.muster.config.effective.EffectiveException.Place;
-import dev.muster.config.effective.EffectiveException.Reason;
 import dev.muster.config.effective.Layers.Ignored;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
-import dev.muster.config.rollout.Rollout;
-import dev.muster.config.rollout.Rollouts;
 import dev.muster.core.Node;
 import dev.muster.core.State;
 import dev.muster.namespace.NamespaceNodes;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the layers of a client's configuration in one state. */
@@ -28,24 +21,21 @@ final class LayerSearch {
   private final State state;
   private final Client client;
   private final Viewer viewer;
-  private final ParsedItems.Reader reader;
+  private final LayerLoader loader;
   private final List<String> profiles;
   private final List<Layer> layers = new ArrayList<>();
-  private final Set<Ignored> ignored = new LinkedHashSet<>();
 
   /** The includes being followed, outermost first. */
   private final List<Place> including = new ArrayList<>();
 
   private long revision;
-  private int itemsRead;
-  private Extent extent = Extent.NONE;
 
   private LayerSearch(
       State state, Client client, Viewer viewer, ParsedItems.Reader reader, List<String> profiles) {
     this.state = state;
     this.client = client;
     this.viewer = viewer;
-    this.reader = reader;
+    this.loader = new LayerLoader(state, client.namespace(), viewer, reader);
     this.profiles = profiles;
   }
 
@@ -55,6 +45,9 @@ final class LayerSearch {
    * @throws EffectiveException if a layer is unreadable, missing, circular or too large
    */
   static Layers find(State state, Client client, Viewer viewer, ParsedItems.Reader reader) {
+    if (client.configServer() != null) {
+      return SpringSearch.find(state, client, client.configServer(), viewer, reader);
+    }
     Map<String, ParsedItem> parsed = new HashMap<>();
     ParsedItems.Reader once =
         (item, node) -> parsed.computeIfAbsent(item, first -> reader.read(item, node));
@@ -91,7 +84,7 @@ final class LayerSearch {
             optedIn || (isExplicit && name.base().equals(LayerName.DEFAULTS)));
       }
     }
-    return new Layers(List.copyOf(layers), List.copyOf(ignored), profiles, revision, extent);
+    return loader.result(layers, profiles, revision);
   }
 
   /** Adds the items of one name in every format, then their variants. */
@@ -118,37 +111,14 @@ final class LayerSearch {
         addIf(isEnabled, name.resolve(file), node, why);
       }
     }
-    for (Variant variant : variants(folder, name, extensions)) {
+    for (Variant variant : Variant.find(folder, name, extensions, this::isItem)) {
       String reason = variant.ignoredFor(client.labels());
       if (reason == null) {
         addIf(isEnabled, variant.item(), variant.node(), variant.why());
       } else {
-        ignored.add(Ignored.because(variant.item(), reason));
+        loader.ignore(Ignored.because(variant.item(), reason));
       }
     }
-  }
-
-  /** Returns the variants ordered by their number of conditions, then by name. */
-  private List<Variant> variants(Node folder, LayerName name, List<String> extensions) {
-    String start = name.base() + "+";
-    List<Variant> variants = new ArrayList<>();
-    for (Map.Entry<String, Node> child : folder.children().tailMap(start, true).entrySet()) {
-      String file = child.getKey();
-      if (!file.startsWith(start)) {
-        break;
-      }
-      int dot = file.lastIndexOf('.');
-      if (dot > start.length()
-          && extensions.contains(file.substring(dot + 1))
-          && isItem(child.getValue())) {
-        variants.add(Variant.of(name.resolve(file), child.getValue()));
-        checkLimit("variants of one item", variants.size(), EffectiveLimits.VARIANTS_MAX);
-      }
-    }
-    variants.sort(
-        Comparator.<Variant>comparingInt(variant -> variant.conditions().size())
-            .thenComparing(Variant::item));
-    return variants;
   }
 
   private void addIf(boolean isEnabled, String item, Node node, String why) {
@@ -156,24 +126,19 @@ final class LayerSearch {
       viewer.checkRead(item);
       add(item, node, why);
     } else {
-      ignored.add(Ignored.untilOptIn(item));
+      loader.ignore(Ignored.untilOptIn(item));
     }
   }
 
   private void add(String item, Node published, String why) {
-    Rollout rollout = Rollouts.find(state, client.namespace(), item);
-    Node node = rollout != null && viewer.receives(rollout) ? rollout.content() : published;
-    Content content = Content.of(node);
-    if (content.isSealed() && !viewer.mayReveal(item)) {
-      ignored.add(Ignored.secret(item));
+    LayerLoader.Loaded loaded = loader.load(item, published, including);
+    if (loaded == null) {
       return;
     }
-    checkNotCircular(item);
-    ParsedItem parsed = parse(item, node);
-    List<Section> sections = activeSections(item, parsed);
+    List<Section> sections = activeSections(item, loaded.parsed());
     // A canary is a layer even if none of it applies, so that the client can report on it.
     for (Section section :
-        sections.isEmpty() && node != published ? List.of(Section.EMPTY) : sections) {
+        sections.isEmpty() && loaded.isCanary() ? List.of(Section.EMPTY) : sections) {
       for (Include include : section.includes()) {
         including.add(new Place(item, include.line()));
         include(
@@ -182,16 +147,7 @@ final class LayerSearch {
       }
       String condition = section.condition();
       layers.add(
-          new Layer(
-              item,
-              parsed.indexOf(section),
-              node.stat().modifiedRevision(),
-              content.type(),
-              condition.isEmpty() ? why : condition,
-              content.isSealed(),
-              node != published,
-              section.rank(profiles),
-              section.properties()));
+          loaded.layer(section, condition.isEmpty() ? why : condition, section.rank(profiles)));
       checkLimit("layers", layers.size(), EffectiveLimits.LAYERS_MAX);
     }
   }
@@ -203,7 +159,7 @@ final class LayerSearch {
       if (activation.matches(profiles, client.labels())) {
         active.add(section);
       } else {
-        ignored.add(
+        loader.ignore(
             Ignored.because(
                 item,
                 "The document at line %d requires %s."
@@ -222,38 +178,6 @@ final class LayerSearch {
       throw EffectiveException.missing(
           include.item(), including.isEmpty() ? null : including.get(including.size() - 1));
     }
-  }
-
-  private void checkNotCircular(String item) {
-    List<String> path =
-        Stream.concat(including.stream().map(Place::item), Stream.of(item)).toList();
-    int first = path.indexOf(item);
-    if (first < including.size()) {
-      throw EffectiveException.cycle(
-          "include", path.subList(first, path.size()), including.subList(first, including.size()));
-    }
-    checkLimit("nested includes", path.size(), EffectiveLimits.INCLUDE_DEPTH_MAX);
-  }
-
-  private ParsedItem parse(String item, Node node) {
-    checkLimit("layers", ++itemsRead, EffectiveLimits.LAYERS_MAX);
-    checkLimit(
-        "bytes of layers", extent.bytes() + node.data().length(), EffectiveLimits.LAYERS_BYTES_MAX);
-    ParsedItem parsed = reader.read(item, node);
-    if (parsed.fault() != null) {
-      throw new EffectiveException(
-              Reason.UNREADABLE_LAYER,
-              "%s, line %d: %s".formatted(item, parsed.fault().line(), parsed.fault().message()))
-          .with("item", item)
-          .with("line", parsed.fault().line());
-    }
-    extent = extent.plus(parsed.extent().named(item));
-    checkLimit("properties", extent.properties(), EffectiveLimits.PROPERTIES_MAX);
-    checkLimit(
-        "characters of keys, values and item names",
-        extent.chars(),
-        EffectiveLimits.LAYERS_CHARS_MAX);
-    return parsed;
   }
 
   private @Nullable Node root() {

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ParsedItems {
   /** The same bytes, not equal ones: comparing must not cost what parsing does. */
-  private record Key(Bytes content, String type, Format format) {
-    static Key of(String item, Node node) {
+  private record Key(Bytes content, String type, Format format, boolean forSpring) {
+    static Key of(String item, Node node, boolean forSpring) {
       Content content = Content.of(node);
-      return new Key(content.data(), content.type(), content.format(item));
+      return new Key(content.data(), content.type(), content.format(item), forSpring);
     }
 
     @Override
@@ -27,6 +27,7 @@ final class ParsedItems {
       return other instanceof Key key
           && key.content == content
           && key.format == format
+          && key.forSpring == forSpring
           && key.type.equals(type);
     }
 
@@ -54,23 +55,43 @@ final class ParsedItems {
   private static final long WEIGHT_MIN =
       EffectiveLimits.PARSED_BYTES_MAX / EffectiveLimits.PARSED_ENTRIES_MAX;
 
-  private final Cache<Key, ParsedItem> cache =
-      Caffeine.newBuilder()
-          .executor(Runnable::run)
-          .maximumWeight(Math.min(EffectiveLimits.PARSED_BYTES_MAX, Heap.PARSED_CACHE_BYTES))
-          .weigher(
-              (Key key, ParsedItem item) -> (int) Math.max(WEIGHT_MIN, item.extent().keptBytes()))
-          .build();
+  private final Cache<Key, ParsedItem> cache;
+  private final boolean forSpring;
+
+  ParsedItems() {
+    this(
+        Caffeine.newBuilder()
+            .executor(Runnable::run)
+            .maximumWeight(Math.min(EffectiveLimits.PARSED_BYTES_MAX, Heap.PARSED_CACHE_BYTES))
+            .weigher(
+                (Key key, ParsedItem item) -> (int) Math.max(WEIGHT_MIN, item.extent().keptBytes()))
+            .build(),
+        false);
+  }
+
+  private ParsedItems(Cache<Key, ParsedItem> cache, boolean forSpring) {
+    this.cache = cache;
+    this.forSpring = forSpring;
+  }
+
+  /** Returns a view of the same cache that parses by the client's rules. */
+  ParsedItems of(Client client) {
+    return new ParsedItems(cache, client.configServer() != null);
+  }
+
+  ParsedItem parse(String item, Content content) {
+    return forSpring ? SpringItems.parse(item, content) : ParsedItem.of(item, content);
+  }
 
   /** The item parsed, if that is known. */
   @Nullable ParsedItem known(String item, Node node) {
-    return cache.getIfPresent(Key.of(item, node));
+    return cache.getIfPresent(Key.of(item, node, forSpring));
   }
 
   /** The item parsed, for once: what nobody has asked for since is not kept. */
   ParsedItem once(String item, Node node) {
     ParsedItem known = known(item, node);
-    return known == null ? ParsedItem.of(item, Content.of(node)) : known;
+    return known == null ? parse(item, Content.of(node)) : known;
   }
 
   /**
@@ -89,6 +110,7 @@ final class ParsedItems {
       }
       bytesLeft[0] -= node.data().length();
       if (bytesLeft[0] < 0
+          || Content.of(node).isOpaque()
           || Document.mayGrow(Content.of(node).format(item), node.data().array())) {
         throw new TooLongException();
       }
@@ -101,8 +123,8 @@ final class ParsedItems {
     if (known != null) {
       return known;
     }
-    ParsedItem parsed = ParsedItem.of(item, Content.of(node));
-    cache.put(Key.of(item, node), parsed);
+    ParsedItem parsed = parse(item, Content.of(node));
+    cache.put(Key.of(item, node, forSpring), parsed);
     return parsed;
   }
 }

@@ -2,9 +2,13 @@ package dev.muster.config.effective;
 
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.core.Node;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +31,31 @@ record Variant(String item, Node node, SortedMap<String, String> conditions) {
               }
             });
     return new Variant(item, node, conditions);
+  }
+
+  /** Returns the variants ordered by their number of conditions, then by name. */
+  static List<Variant> find(
+      Node folder, LayerName name, List<String> extensions, Predicate<Node> isItem) {
+    String start = name.base() + "+";
+    List<Variant> variants = new ArrayList<>();
+    for (Map.Entry<String, Node> child : folder.children().tailMap(start, true).entrySet()) {
+      String file = child.getKey();
+      if (!file.startsWith(start)) {
+        break;
+      }
+      int dot = file.lastIndexOf('.');
+      if (dot > start.length()
+          && extensions.contains(file.substring(dot + 1))
+          && isItem.test(child.getValue())) {
+        variants.add(of(name.resolve(file), child.getValue()));
+        EffectiveException.checkLimit(
+            "variants of one item", variants.size(), EffectiveLimits.VARIANTS_MAX);
+      }
+    }
+    variants.sort(
+        Comparator.<Variant>comparingInt(variant -> variant.conditions().size())
+            .thenComparing(Variant::item));
+    return variants;
   }
 
   /** Why it does not apply to a client; absent if it does. */

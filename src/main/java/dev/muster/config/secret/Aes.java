@@ -26,7 +26,7 @@ final class Aes {
     return random(KEY_BYTES);
   }
 
-  private static byte[] random(int length) {
+  static byte[] random(int length) {
     byte[] bytes = new byte[length];
     RANDOM.nextBytes(bytes);
     return bytes;

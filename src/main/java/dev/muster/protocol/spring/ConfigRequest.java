@@ -1,13 +1,18 @@
 package dev.muster.protocol.spring;
 
 import dev.muster.config.effective.Client;
+import dev.muster.config.effective.ConfigServerRules;
 import dev.muster.config.effective.EffectiveLimits;
+import dev.muster.config.secret.TextCipher;
 import dev.muster.namespace.NamespaceNodes;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.ErrorCode;
 import dev.muster.service.ServiceException;
 import dev.muster.service.config.ItemKey;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,11 +45,14 @@ record ConfigRequest(String name, String profiles, @Nullable String label) {
   }
 
   /** Validates the request and returns the configuration that it selects. */
-  Client select(Exchange exchange, SpringConfig config) {
+  Client select(Exchange exchange, SpringConfig config, TextCipher cipher) {
     List<String> apps = split("application", name, APPS_MAX);
     List<String> requested = split("profile", profiles, EffectiveLimits.PROFILES_MAX);
     if (!requested.stream().allMatch(Client::isProfile)) {
       throw ServiceException.invalidParameter("profile", "must be names of " + Client.PROFILE_RULE);
+    }
+    if (name.contains("*")) {
+      throw ServiceException.invalidParameter("application", "must not contain '*'");
     }
     String namespace = namespace(exchange.namespace(), config);
     apps.forEach(app -> new ItemKey(namespace, app).path()); // Validates the names.
@@ -53,10 +61,38 @@ record ConfigRequest(String name, String profiles, @Nullable String label) {
         namespace,
         apps.get(last),
         requested,
-        new TreeMap<>(exchange.call().caller().labels()),
+        labels(exchange),
         List.of(),
         Client.EXTENSIONS,
-        apps.subList(0, last));
+        apps.subList(0, last),
+        new ConfigServerRules(searchPaths(config, apps, requested), cipher));
+  }
+
+  /** Like Config Server, assumes that the client runs on the server's cloud platform. */
+  private static SortedMap<String, String> labels(Exchange exchange) {
+    SortedMap<String, String> labels = new TreeMap<>(exchange.call().caller().labels());
+    if (System.getenv("VCAP_APPLICATION") != null) {
+      labels.putIfAbsent("cloud-platform", "cloud_foundry");
+    } else if (System.getenv("KUBERNETES_SERVICE_HOST") != null) {
+      labels.putIfAbsent("cloud-platform", "kubernetes");
+    }
+    return labels;
+  }
+
+  private List<String> searchPaths(SpringConfig config, List<String> apps, List<String> requested) {
+    String branch = label == null ? config.defaultLabels().get(0) : label;
+    Set<String> paths = new LinkedHashSet<>();
+    for (String path : config.searchPaths()) {
+      for (String profile : requested) {
+        for (String app : apps) {
+          paths.add(
+              path.replace("{application}", app)
+                  .replace("{profile}", profile)
+                  .replace("{label}", branch));
+        }
+      }
+    }
+    return List.copyOf(paths);
   }
 
   private String namespace(String base, SpringConfig config) {

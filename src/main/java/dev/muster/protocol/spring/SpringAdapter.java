@@ -2,10 +2,10 @@ package dev.muster.protocol.spring;
 
 import dev.muster.config.effective.Client;
 import dev.muster.config.effective.Effective;
+import dev.muster.config.effective.SpringEnvironment;
 import dev.muster.config.item.Content;
+import dev.muster.config.secret.TextCipher;
 import dev.muster.core.Bytes;
-import dev.muster.format.Property;
-import dev.muster.format.edit.PropertyText;
 import dev.muster.protocol.http.CachingRenderer;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.ResponseCache;
@@ -30,8 +30,8 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,24 +40,29 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class SpringAdapter extends HttpAdapter {
   private static final String V2 = "application/vnd.spring-cloud.config-server.v2+json";
-  private static final String TEXT = "text/plain;charset=UTF-8";
+  static final String TEXT = "text/plain;charset=UTF-8";
 
   private final SpringConfig config;
   private final EffectiveService configurations;
   private final FallbackService files;
   private final ResponseCache cache;
+  private final TextCipher cipher;
 
   SpringAdapter(
       SpringConfig config,
       Support support,
       EffectiveService configurations,
       FallbackService files,
-      ResponseCache cache) {
+      ResponseCache cache,
+      TextCipher cipher,
+      CipherEndpoints cipherEndpoints) {
     super("spring", "/spring/", config, support);
     this.config = config;
     this.configurations = configurations;
     this.files = files;
     this.cache = cache;
+    this.cipher = cipher;
+    cipherEndpoints.addTo(routes);
     for (String extension : List.of("properties", "yml", "yaml", "json")) {
       routes.get("{view}." + extension, Action.READ, exchange -> view(exchange, null, extension));
       routes.get(
@@ -96,29 +101,32 @@ public class SpringAdapter extends HttpAdapter {
     var encoder = new EnvironmentEncoder(request, client.namespace(), v2);
     return resolve(
         exchange,
-        new AppQuery(client, false, false),
+        client,
         v2 ? V2 : HttpResult.JSON,
-        new CachingRenderer<>(cache, encoder.toString(), encoder::encode));
+        new CachingRenderer<>(
+            cache,
+            encoder.toString(),
+            effective -> encoder.encode(effective.layers(), withOverrides(effective))));
   }
 
   private Uni<HttpResult> view(Exchange exchange, @Nullable String label, String extension) {
     Client client = select(exchange, ConfigRequest.ofView(exchange, label));
-    Function<SortedMap<String, Property>, byte[]> writer =
-        switch (extension) {
-          case "properties" -> PropertyText::properties;
-          case "json" -> PropertyText::nestedJson;
-          default -> PropertyText::yaml;
-        };
+    var view = new MergedView(extension, resolvesPlaceholders(exchange));
     return resolve(
         exchange,
-        new AppQuery(client, resolvesPlaceholders(exchange), false),
+        client,
         extension.equals("json") ? HttpResult.JSON : TEXT,
         new CachingRenderer<>(
-            cache, "spring." + extension, writer.compose(EnvironmentEncoder::merged)));
+            cache, view.toString(), effective -> view.encode(withOverrides(effective))));
+  }
+
+  private SpringEnvironment withOverrides(Effective effective) {
+    return new SpringEnvironment(effective.layers().layers(), config.overrides());
   }
 
   private Uni<HttpResult> resolve(
-      Exchange exchange, AppQuery query, String type, Renderer<Effective, byte[]> renderer) {
+      Exchange exchange, Client client, String type, Renderer<Effective, byte[]> renderer) {
+    AppQuery query = new AppQuery(client, false, false);
     Tracking tracking = new Tracking("", !exchange.isHead());
     return latest(
             options ->
@@ -130,13 +138,18 @@ public class SpringAdapter extends HttpAdapter {
     Client client = select(exchange, ConfigRequest.of(exchange, label));
     boolean binary = exchange.header("Accept").startsWith(Content.TYPE_DEFAULT);
     boolean resolve = resolvesPlaceholders(exchange);
+    List<String> searchPaths = Objects.requireNonNull(client.configServer()).searchPaths();
     return latest(
             options ->
+                configurations.searchFolders(
+                    exchange.call(), client.namespace(), searchPaths, options))
+        .flatMap(
+            folders ->
                 files.read(
                     exchange.call(),
                     client.namespace(),
-                    List.of(candidates(client, path)),
-                    options,
+                    List.of(candidates(folders, client.profiles(), path)),
+                    ReadOptions.LOCAL,
                     !exchange.isHead()))
         .flatMap(
             result -> {
@@ -158,7 +171,7 @@ public class SpringAdapter extends HttpAdapter {
   private Uni<HttpResult> text(Exchange exchange, Client client, String text, boolean resolve) {
     Uni<String> body =
         resolve && text.contains("${")
-            ? configurations.interpolate(exchange.call(), client, text)
+            ? configurations.interpolate(exchange.call(), client, config.overrides(), text)
             : Uni.createFrom().item(text);
     return body.flatMap(
         filled ->
@@ -167,11 +180,11 @@ public class SpringAdapter extends HttpAdapter {
   }
 
   /** Lists a file's locations in Config Server's order: the root and the first profile win. */
-  private static Fallback candidates(Client client, String path) {
+  private static Fallback candidates(List<String> folders, List<String> profiles, String path) {
     int dot = path.lastIndexOf('.');
     int end = dot > path.lastIndexOf('/') ? dot : path.length();
     List<String> names =
-        Stream.concat(client.profiles().stream(), Stream.of("default"))
+        Stream.concat(profiles.stream(), Stream.of("default"))
             .map(
                 profile ->
                     profile.equals("default")
@@ -179,13 +192,11 @@ public class SpringAdapter extends HttpAdapter {
                         : path.substring(0, end) + "-" + profile + path.substring(end))
             .toList();
     return Fallback.of(
-        Stream.concat(Stream.of(""), client.apps().stream().map(app -> app + "/"))
-            .flatMap(folder -> names.stream().map(folder::concat))
-            .toList());
+        folders.stream().flatMap(folder -> names.stream().map(folder::concat)).toList());
   }
 
   private Client select(Exchange exchange, ConfigRequest request) {
-    Client client = request.select(exchange, config);
+    Client client = request.select(exchange, config, cipher);
     exchange.identify(
         String.join(".", client.apps()), exchange.call().caller().address(), Map.of());
     return client;

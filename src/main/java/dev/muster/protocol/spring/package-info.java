@@ -1,4 +1,4 @@
-/** The read API of Spring Cloud Config Server. */
+/** The API of Spring Cloud Config Server. */
 @NullMarked
 package dev.muster.protocol.spring;
 

@@ -10,6 +10,7 @@ import dev.muster.config.item.Content;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.secret.TextCipher;
 import dev.muster.core.Bytes;
 import dev.muster.core.Node;
 import dev.muster.core.State;
@@ -42,11 +43,13 @@ public class PublishWarnings {
 
   private final EffectiveConfigs configs;
   private final Ledger ledger;
+  private final TextCipher cipher;
   private final Semaphore running = new Semaphore(Heap.PUBLISH_CHECKS, true);
 
-  PublishWarnings(EffectiveConfigs configs, Ledger ledger) {
+  PublishWarnings(EffectiveConfigs configs, Ledger ledger, TextCipher cipher) {
     this.configs = configs;
     this.ledger = ledger;
+    this.cipher = cipher;
   }
 
   /** Returns the result of a write with its warnings, or throws its rejection. */
@@ -111,6 +114,12 @@ public class PublishWarnings {
     List<String> warnings = new ArrayList<>();
     contents.forEach(
         (item, content) -> {
+          if (!cipher.hasKey() && hasEncryptedValue(item, content)) {
+            warnings.add(
+                item
+                    + " has {cipher} values, but muster.spring.encrypt has no key."
+                    + " Spring clients will get them encrypted.");
+          }
           List<Problem> repeated = content.repeatedKeys(item);
           if (!repeated.isEmpty()) {
             warnings.add(
@@ -123,6 +132,13 @@ public class PublishWarnings {
           }
         });
     return warnings;
+  }
+
+  private static boolean hasEncryptedValue(String item, Content content) {
+    Format format = content.format(item);
+    return (format == Format.YAML || format == Format.PROPERTIES)
+        && !content.isSealed()
+        && content.data().utf8().contains(TextCipher.MARKER);
   }
 
   /** Returns the newest content of each item that exists, which may be a canary. */

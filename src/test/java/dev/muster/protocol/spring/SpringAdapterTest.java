@@ -6,10 +6,12 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.muster.config.item.Content;
 import dev.muster.protocol.rest.Http;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,23 +32,12 @@ class SpringAdapterTest {
   }
 
   @Test
-  void leavesPlaceholdersAndKeepsNumbersAsWritten() {
-    put("cart.yml", "{port: '${PORT:80}', count: 3, version: 1.10, half: .5, max: .inf, pin: 007}");
+  void leavesPlaceholdersAndReadsScalarsAsSpringDoes() {
+    put("cart.yml", "{port: '${PORT:80}', count: 3_000, mail: off, max: .inf, pin: 010}");
     Map<String, Object> expected =
         new HashMap<>(
             Map.of(
-                "port",
-                "${PORT:80}",
-                "count",
-                3,
-                "version",
-                "1.10",
-                "half",
-                ".5",
-                "max",
-                ".inf",
-                "pin",
-                "007"));
+                "port", "${PORT:80}", "count", 3000, "mail", false, "max", "Infinity", "pin", 8));
     assertEquals(expected, get("cart/default").path("propertySources[0].source"));
     assertEquals(
         expected, get("cart-default.json?resolvePlaceholders=false").jsonPath().getMap(""));
@@ -73,10 +64,78 @@ class SpringAdapterTest {
   }
 
   @Test
-  void aLaterProfilePrefixWinsFromALowerLayer() {
-    put("application.properties", "%eu.a=eu");
-    put("cart.properties", "%prod.a=prod");
-    assertEquals(List.of("eu"), get("cart/prod,eu").path("propertySources.source.a"));
+  void renamesTheLegacyActivationKeyWhichCurrentClientsReject() {
+    put("cart.yml", "spring.profiles: prod\na: 1");
+    assertEquals(
+        List.of(Map.of("spring.config.activate.on-profile", "prod", "a", 1)),
+        get("cart/prod").path("propertySources.source"));
+    assertEquals(List.of(), get("cart/dev").path("propertySources"));
+  }
+
+  @Test
+  void readsPropertiesAsUtf8IfTheirTypeSaysSo() {
+    for (var type : Map.of("text/plain", "Ã¼", "text/plain; charset=utf-8", "ü").entrySet()) {
+      given()
+          .config(Http.AS_IS)
+          .contentType(type.getKey())
+          .body("a=ü".getBytes(StandardCharsets.UTF_8))
+          .put(Http.item(namespace, "cart.properties"));
+      assertEquals("a: " + type.getValue(), get("cart-default.properties").asString());
+    }
+  }
+
+  @Test
+  void appliesVariantsAndXmlProperties() {
+    put("cart.yml", "a: 1");
+    put(
+        "cart.xml",
+        """
+        <!DOCTYPE properties SYSTEM "http://java.sun.com/dtd/properties.dtd">
+        <properties><entry key="a">2</entry></properties>
+        """);
+    put("application.xml", "<other/>");
+    given().body("a: 3").put(Http.item(namespace, "cart+eu.yml") + "?labels=for.zone=eu");
+    assertEquals("a: 2", get("cart-default.properties").asString());
+    assertEquals(
+        "a: 3",
+        request().header("Muster-Labels", "zone=eu").get("cart-default.properties").asString());
+  }
+
+  @Test
+  void withoutAKeyLeavesCipherValuesToTheClientAndWarns() {
+    given()
+        .body("a: '{cipher}00'")
+        .put(Http.item(namespace, "cart.yml"))
+        .then()
+        .body("warnings[0]", containsString("muster.spring.encrypt"));
+    assertEquals("a: {cipher}00", get("cart-default.properties").asString());
+    request()
+        .body("a")
+        .post("encrypt")
+        .then()
+        .statusCode(404)
+        .body("message", containsString("key"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          spring.config.import: db.json | An import must end in
+          muster.include: db.yml        | does not exist
+          muster.include: cart.yml      | Circular
+          a: &a [*a]                    | nested deeper
+          a: &a {<<: *a}                | nested deeper
+          a: @version@                  | line 1
+          """)
+  void aLayerThatCannotBeLoadedIsAnError(String content, String cause) {
+    given()
+        .config(Http.AS_IS)
+        .contentType(Content.TYPE_OPAQUE)
+        .body(content.getBytes(StandardCharsets.UTF_8))
+        .put(Http.item(namespace, "cart.yml"));
+    get("cart/default").then().statusCode(422).body("message", containsString(cause));
   }
 
   @Test
@@ -85,7 +144,7 @@ class SpringAdapterTest {
     given().put(Http.API + "/namespaces/" + branch).then().statusCode(201);
     Http.put(branch, "cart.yml", "a: branch");
     put("cart.yml", "a: main");
-    assertEquals("a=main\n", get("master/cart-default.properties").asString());
+    assertEquals("a: main", get("master/cart-default.properties").asString());
     get("cart/default/feature(_)x")
         .then()
         .body("label", equalTo("feature/x"))
@@ -104,7 +163,7 @@ class SpringAdapterTest {
           .accept("application/vnd.spring-cloud.config-server.v2+json")
           .get("cart/default")
           .then()
-          .body("propertySources[0].source.a", equalTo(Map.of("value", value, "origin", "1:1")));
+          .body("propertySources[0].source.a", equalTo(Map.of("value", value, "origin", "1:4")));
     }
   }
 

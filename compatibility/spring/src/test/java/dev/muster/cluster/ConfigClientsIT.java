@@ -20,12 +20,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,7 +38,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cloud.config.client.ConfigClientFailFastException;
@@ -51,13 +55,14 @@ class ConfigClientsIT {
   private static final String V2 = "application/vnd.spring-cloud.config-server.v2+json";
 
   @AutoClose private static SecuredCluster muster;
-  @AutoClose private static ConfigurableApplicationContext configServer;
+  @AutoClose private static ConfigServer configServer;
   private static URI reference;
   private static String token;
 
   @BeforeAll
-  static void start(@TempDir Path data) throws Exception {
-    muster = new SecuredCluster(data);
+  static void start(@TempDir Path data, @TempDir Path git) throws Exception {
+    configServer = new ConfigServer(git);
+    muster = new SecuredCluster(data, configServer.musterSettings());
     String accessKey = UUID.randomUUID().toString();
     // Apollo reads these once, possibly as early as the first Spring context.
     System.getProperties()
@@ -86,19 +91,20 @@ class ConfigClientsIT {
     for (String timeout : List.of("connect", "read", "discoveryConnect", "discoveryRead")) {
       System.setProperty("apollo." + timeout + "Timeout", "60000");
     }
-    configServer = SpringApps.server(REPOSITORY);
-    reference =
-        URI.create(
-            "http://127.0.0.1:" + configServer.getEnvironment().getProperty("local.server.port"));
+    configServer.start();
+    reference = configServer.uri();
     muster.awaitReady();
     muster.admin("PUT", NAMESPACE, "{}");
     muster.createRole("apps", "/namespaces");
     token = muster.createToken("cart", "apps");
+    Map<String, String> repository = new TreeMap<>();
     try (Stream<Path> files = Files.walk(REPOSITORY)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        muster.publish(REPOSITORY.relativize(file).toString(), Files.readString(file));
+        repository.put(REPOSITORY.relativize(file).toString(), Files.readString(file));
       }
     }
+    configServer.push("main", repository);
+    muster.mirror("default", repository);
     muster.publish("billing/access-keys?secret=true", "previous-key\n" + accessKey + "\n");
     muster.createToken(tokenName(accessKey), "apps");
     muster.publish("billing/application.properties", "limit=1");
@@ -122,37 +128,193 @@ class ConfigClientsIT {
     for (String type : List.of("application/json", V2)) {
       JsonNode expected = HTTP.get(reference, path, "Accept", type).expect(200).json();
       JsonNode actual = spring(path, type).expect(200).json();
-      for (String field : List.of("name", "profiles", "label", "state")) {
+      for (String field : List.of("name", "profiles", "label")) {
         assertEquals(expected.get(field), actual.get(field), field);
       }
-      assertEquals(sources(expected), sources(actual));
+      assertEquals(SpringValues.of(expected), SpringValues.of(actual));
+      assertEquals(positions(expected), positions(actual));
     }
   }
 
-  /** Lists every property in order, with its file, its typed value and its line. */
-  private static List<String> sources(JsonNode environment) {
-    List<String> all = new ArrayList<>();
-    for (JsonNode source : environment.get("propertySources")) {
-      String file =
-          source
-              .get("name")
-              .asText()
-              .replaceFirst(".*?(?:resources/repository|muster:default)/([\\w./-]+).*", "$1");
-      for (var property : source.get("source").properties()) {
-        JsonNode value = property.getValue();
-        if (!property.getKey().startsWith("spring.config.activate.")) {
-          all.add(
-              file
-                  + ":"
-                  + value.path("origin").asText().replaceFirst(":.*", "")
-                  + " "
-                  + property.getKey()
-                  + "="
-                  + (value.isObject() ? value.get("value") : value));
-        }
+  private static List<String> positions(JsonNode environment) {
+    // An override has a description instead of a position.
+    return environment.findValuesAsText("origin").stream()
+        .filter(origin -> origin.matches("[1-9]\\d*:\\d+"))
+        .toList();
+  }
+
+  /** Sends random repositories, changes and requests to both servers. */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void randomRepositoriesMatchConfigServer(long seed) throws Exception {
+    List<String> encrypted =
+        List.of(configServer.encrypt("päss"), configServer.encrypt("{key:second}word"), "00");
+    var repository = new RandomRepository(seed, encrypted);
+    for (int round = 0; round < 2; round++) {
+      configServer.push("random", repository.files());
+      muster.mirror("random", repository.files());
+      for (int request = 0; request < 3; request++) {
+        String app = repository.application();
+        String profiles = repository.profiles();
+        String path = "/%s/%s/random".formatted(app, profiles);
+        Supplier<String> input = () -> path + " in " + repository.files();
+        assertEquals(
+            SpringValues.of(HTTP.get(reference, path, "Accept", V2).expect(200).json()),
+            SpringValues.of(spring(path, V2).expect(200).json()),
+            input);
+        assertSameText("/random/%s-%s.properties".formatted(app, profiles), input);
+        assertSameText(path + "/note.txt", input);
+      }
+      assertSameValues("random", repository.application(), repository.profiles());
+      repository.change();
+    }
+  }
+
+  static LongStream seeds() {
+    long first = Long.getLong("muster.seed", 1);
+    return LongStream.range(first, first + Long.getLong("muster.differential.seeds", 6));
+  }
+
+  private static void assertSameText(String path, Supplier<String> input) throws IOException {
+    Answer expected = HTTP.get(reference, path, "Accept", "text/plain").expect(200, 404);
+    Answer actual = spring(path, "text/plain").expect(expected.status());
+    if (expected.status() == 200) {
+      assertEquals(expected.text(), actual.text(), input);
+    }
+  }
+
+  /** Starts an application against each server, and returns the values that both see. */
+  private static Map<String, String> assertSameValues(String label, String app, String profiles) {
+    String[] arguments = {
+      "--spring.cloud.config.label=" + label,
+      "--spring.cloud.config.name=" + app,
+      "--spring.profiles.active=" + profiles
+    };
+    Map<String, String> values = SpringValues.seenBy(() -> springClient(arguments));
+    assertEquals(
+        SpringValues.seenBy(() -> SpringApps.client(reference.toString(), arguments)),
+        values,
+        String.join(" ", arguments));
+    return values;
+  }
+
+  @Test
+  void aProductionApplicationSeesWhatConfigServerGivesIt() throws Exception {
+    Map<String, String> files =
+        Map.of(
+            "shop.yml",
+            """
+            payments.stub: false
+            mail.enabled: off
+            mail.quota: 10_000
+            password: '{cipher}%s'
+            spring.config.import: shared/db.yml
+            ---
+            spring.config.activate.on-profile: "!prod"
+            payments.stub: true
+            ---
+            spring.config.activate.on-profile: default
+            db.url: jdbc:h2:mem:local
+            """
+                .formatted(configServer.encrypt("hunter2")),
+            "application.yml",
+            "retries: 5",
+            "shop.json",
+            "{\"retries\": 99}",
+            "shop.properties",
+            "pool=1\npool=3",
+            "shared/db.yml",
+            "db.host: db1",
+            "teams/retail/shop.yml",
+            "timeout: 5",
+            "teams/retail/live/shop-prod.yml",
+            "timeout: 9",
+            "deploy/ingress.yaml",
+            "{{- if .Values.ingress }}");
+    configServer.push("shop", files);
+    muster.mirror("shop", files);
+    assertEquals(
+        "{db.host=db1, mail.enabled=false, mail.quota=10000, password=hunter2, payments.stub=false, pool=3,"
+            + " retries=5, shop.region=north, spring.config.import=shared/db.yml, timeout=9}",
+        assertSameValues("shop", "shop", "prod").toString());
+  }
+
+  @Test
+  void eachServerDecryptsWhatTheOtherEncrypts() throws IOException {
+    for (String type : List.of("text/plain", "application/x-www-form-urlencoded")) {
+      for (String text : List.of("a+b c", "{key:second}secret", "user=ann")) {
+        String theirs = HTTP.send(reference, "POST", "/encrypt", text, "Content-Type", type).text();
+        String ours = post("/encrypt", text, type, token).expect(200).text();
+        assertEquals(
+            HTTP.send(reference, "POST", "/decrypt", ours, "Content-Type", "text/plain")
+                .expect(200)
+                .text(),
+            post("/decrypt", theirs, type, token).expect(200).text());
       }
     }
-    return all;
+    assertSameText("/key", () -> "the public key");
+    assertEquals("OK", spring("/encrypt/status", "*/*").expect(200).json().path("status").asText());
+    post("/decrypt", "00", "text/plain", token).expect(400);
+  }
+
+  @Test
+  void decryptingNeedsTheRevealPermission() throws Exception {
+    muster.createRole("tenant", "/namespaces/tenant");
+    String reader = muster.createToken("reader", "reader");
+    String encrypted = post("/encrypt", "hunter2", "text/plain", reader).expect(200).text();
+    muster.mirror("tenant", Map.of("cart.yml", "a: '{cipher}" + encrypted + "'", "a.txt", "${a}"));
+    for (String path :
+        List.of("/cart/prod/tenant", "/tenant/cart-prod.yml", "/cart/prod/tenant/a.txt")) {
+      assertTrue(spring(path, "*/*").expect(200).text().contains("hunter2"));
+      muster.get("/spring" + path, reader).expect(403);
+    }
+    post("/decrypt", encrypted, "text/plain", reader).expect(403);
+    post("/decrypt", encrypted, "text/plain", muster.createToken("tenant", "tenant")).expect(403);
+  }
+
+  private static Answer post(String path, String body, String type, String as) throws IOException {
+    return HTTP.send(
+        muster.uri(), "POST", "/spring" + path, body, "Content-Type", type, "X-Config-Token", as);
+  }
+
+  /** The application finds Muster through Eureka, and knows nothing about rollouts. */
+  @Test
+  void theHealthGateHaltsACanaryThatDoesNotStartAndPromotesOneThatDoes() throws IOException {
+    muster.admin(
+        "PUT",
+        NAMESPACE + "/services/configserver/instances/muster-1",
+        """
+        {"address": "127.0.0.1", "port": %d, "ephemeral": false, "metadata": {"configPath": "/spring"}}
+        """
+            .formatted(muster.uri().getPort()));
+    String eureka =
+        "http://user:%s@%s/eureka/".formatted(muster.adminToken(), muster.uri().getAuthority());
+    muster.publish("checkout.yml", "pool.size: 1");
+    String rollout = NAMESPACE + "/rollouts/checkout.yml";
+    String start = rollout + "?addresses=127.0.0.1&service=checkout";
+
+    muster.admin("PUT", start, "pool.size: many");
+    assertThrows(BeanCreationException.class, () -> SpringApps.checkout(eureka, token).close());
+    await(NAMESPACE + "/reports/checkout.yml", "checkout@127.0.0.1");
+    muster.admin("POST", rollout + "?percent=1&steps=1:1s,100", "");
+    await(rollout, "\"halted\"");
+    assertEquals("pool.size: 1", spring("/checkout/default/main/checkout.yml", "*/*").text());
+
+    muster.admin("DELETE", rollout, "");
+    muster.admin("PUT", start, "pool.size: 2");
+    try (var application = SpringApps.checkout(eureka, token)) {
+      assertEquals(2, application.getBean(SpringApps.Checkout.Pool.class).size());
+      await(NAMESPACE + "/services/checkout/instances?health=passing", "checkout-1");
+      muster.admin("POST", rollout + "?percent=1&steps=1:1s,100", "");
+      await(NAMESPACE + "/history/checkout.yml", "\"release\":2");
+    }
+  }
+
+  private static void await(String path, String text) {
+    Await.until(
+        SecuredCluster.TIMEOUT,
+        () -> text + " at " + path,
+        () -> muster.get("/api/v1" + path, muster.adminToken()).text().contains(text));
   }
 
   @ParameterizedTest

@@ -1,14 +1,24 @@
 package dev.muster.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import dev.muster.cluster.MusterClient.Answer;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 
 /** Three nodes that require tokens, and an administrator's access to them. */
 final class SecuredCluster implements AutoCloseable {
@@ -16,13 +26,17 @@ final class SecuredCluster implements AutoCloseable {
   static final MusterClient HTTP = new MusterClient(TIMEOUT);
   static final String NAMESPACE = "/namespaces/default";
 
+  private static final HttpClient UPLOADS =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
   private final MusterCluster cluster;
   private String adminToken;
 
   /** Starts the nodes without waiting for them. */
-  SecuredCluster(Path data) {
+  SecuredCluster(Path data, Map<String, String> settings) {
     cluster = new MusterCluster(3, data, Path.of("target", "muster"));
     for (MusterProcess node : cluster.nodes()) {
+      settings.forEach(node::set);
       node.set("muster.access.tokens-on-loopback", "true")
           .set("muster.access.trusted-proxies", "127.0.0.1")
           .set("muster.secrets.keys", "test:" + Base64.getEncoder().encodeToString(new byte[32]))
@@ -63,6 +77,33 @@ final class SecuredCluster implements AutoCloseable {
 
   void publish(String item, String content) throws IOException {
     admin("PUT", NAMESPACE + "/configs/" + item, content);
+  }
+
+  /** Imports files as the migration page does, and creates the namespace if necessary. */
+  void mirror(String namespace, Map<String, String> files) throws Exception {
+    var archive = new ByteArrayOutputStream();
+    try (var zip = new ZipOutputStream(archive)) {
+      for (var file : files.entrySet()) {
+        zip.putNextEntry(new ZipEntry(file.getKey()));
+        zip.write(file.getValue().getBytes(StandardCharsets.UTF_8));
+      }
+    }
+    admin("PUT", "/namespaces/" + namespace, "{}");
+    var request =
+        HttpRequest.newBuilder(
+                uri()
+                    .resolve(
+                        "/api/v1/namespaces/" + namespace + "/import?mode=mirror&invalid=keep"))
+            .header("Authorization", "Bearer " + adminToken)
+            .header("Content-Type", "application/zip")
+            .timeout(TIMEOUT)
+            .POST(HttpRequest.BodyPublishers.ofByteArray(archive.toByteArray()));
+    var response = UPLOADS.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    assertEquals(200, response.statusCode(), response.body());
+  }
+
+  String adminToken() {
+    return adminToken;
   }
 
   String createToken(String name, String role) throws IOException {

@@ -1,6 +1,8 @@
 package dev.muster.cluster;
 
 import java.nio.file.Path;
+import java.util.Map;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -8,6 +10,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cloud.autoconfigure.RefreshAutoConfiguration;
 import org.springframework.cloud.config.server.EnableConfigServer;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 
 /** Starts the real Config Server and its clients in this JVM. */
 final class SpringApps {
@@ -20,27 +23,70 @@ final class SpringApps {
   @ImportAutoConfiguration(RefreshAutoConfiguration.class)
   static class Client {}
 
+  /** Registers with Eureka, and does not start unless its pool size is a number. */
+  @EnableAutoConfiguration
+  static class Checkout {
+    record Pool(int size) {}
+
+    @Bean
+    Pool pool(@Value("${pool.size}") int size) {
+      return new Pool(size);
+    }
+  }
+
+  /** Starts a server on a plain directory. */
   static ConfigurableApplicationContext server(Path repository) {
-    return new SpringApplicationBuilder(Server.class)
-        .profiles("native")
+    return server(
+        Map.of(
+            "spring.profiles.active",
+            "native",
+            "spring.cloud.config.server.native.search-locations",
+            "file:%1$s/,file:%1$s/{application}/".formatted(repository.toAbsolutePath())));
+  }
+
+  static ConfigurableApplicationContext server(Map<String, Object> settings) {
+    return builder(Server.class)
+        .properties(settings)
         .properties(
             "server.address=127.0.0.1",
             "server.port=0",
             "spring.main.lazy-initialization=true",
-            "spring.cloud.config.enabled=false",
-            "spring.cloud.config.server.native.search-locations=file:%1$s/,file:%1$s/{application}/"
-                .formatted(repository.toAbsolutePath()))
-        .run();
+            "eureka.client.enabled=false")
+        .run("--spring.cloud.config.enabled=false");
   }
 
   static ConfigurableApplicationContext client(String urls, String... arguments) {
-    return new SpringApplicationBuilder(Client.class)
+    return client(Client.class, "cart")
+        .properties("spring.cloud.config.uri=" + urls)
+        .run(arguments);
+  }
+
+  /** Starts an application that looks up its Config Server in Eureka. */
+  static ConfigurableApplicationContext checkout(String eurekaUrl, String token) {
+    return client(Checkout.class, "checkout")
+        .properties(
+            "spring.cloud.config.discovery.enabled=true",
+            "spring.cloud.config.uri=http://127.0.0.1:1",
+            "spring.cloud.config.password=" + token,
+            "spring.cloud.inetutils.ignored-interfaces=.*",
+            "eureka.client.service-url.defaultZone=" + eurekaUrl,
+            "eureka.instance.instance-id=checkout-1",
+            "eureka.instance.prefer-ip-address=true",
+            "eureka.instance.ip-address=127.0.0.1")
+        .run();
+  }
+
+  private static SpringApplicationBuilder client(Class<?> source, String name) {
+    return builder(source)
         .web(WebApplicationType.NONE)
         .properties(
-            "spring.application.name=cart",
+            "spring.application.name=" + name,
             "spring.cloud.config.enabled=true",
-            "spring.config.import=configserver:",
-            "spring.cloud.config.uri=" + urls)
-        .run(arguments);
+            "spring.config.location=classpath:/client/");
+  }
+
+  private static SpringApplicationBuilder builder(Class<?> source) {
+    return new SpringApplicationBuilder(source)
+        .properties("spring.main.banner-mode=off", "logging.level.root=warn");
   }
 }

@@ -37,6 +37,9 @@ public record AppQuery(Client client, boolean resolve, boolean partial) {
         .labels()
         .forEach((name, value) -> key.append('\n').append(name).append('=').append(value));
     key.append('\n').append(client.items()).append(client.extensions()).append(client.sharedApps());
+    if (client.configServer() != null) {
+      key.append(client.configServer().searchPaths());
+    }
     return key.append('\n').append(resolve).toString();
   }
 }

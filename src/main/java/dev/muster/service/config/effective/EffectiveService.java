@@ -8,8 +8,10 @@ import dev.muster.config.effective.EffectiveConfigs;
 import dev.muster.config.effective.EffectiveDiff;
 import dev.muster.config.effective.EffectiveDiff.KeyChange;
 import dev.muster.config.effective.EffectiveException;
+import dev.muster.config.effective.Folders;
 import dev.muster.config.effective.Layers;
 import dev.muster.config.effective.Preview;
+import dev.muster.config.effective.SpringEnvironment;
 import dev.muster.config.effective.Viewer;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.ItemMetadata;
@@ -39,6 +41,7 @@ import dev.muster.service.watch.WatchPoint;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -91,19 +94,37 @@ public class EffectiveService {
                     .invoke((result, failure, cancelled) -> poll.end(result)));
   }
 
-  /** Fills the references in a text from the caller's configuration. Records no deliveries. */
-  public Uni<String> interpolate(Call call, Client client, String text) {
-    Renderer<Effective, Effective> unchanged = (key, merged) -> merged.get();
+  /** Fills the placeholders in a Spring client's file from its layers. Records no deliveries. */
+  public Uni<String> interpolate(
+      Call call, Client client, Map<String, String> overrides, String text) {
+    Renderer<Effective, SpringEnvironment> environment =
+        (key, merged) -> new SpringEnvironment(merged.get().layers().layers(), overrides);
     return resolve(
             call,
             new AppQuery(client, false, false),
             true,
             ReadOptions.LOCAL,
             new Tracking("", false),
-            unchanged)
-        .flatMap(result -> Workers.run(true, () -> result.get().configuration().interpolate(text)))
+            environment)
+        .flatMap(result -> Workers.run(true, () -> result.get().configuration().resolve(text)))
         .onFailure(EffectiveException.class)
         .transform(EffectiveErrors::of);
+  }
+
+  /** Returns the prefixes of the root and of the folders that match the search paths. */
+  public Uni<List<String>> searchFolders(
+      Call call, String namespace, List<String> searchPaths, ReadOptions options) {
+    Function<State, List<String>> search =
+        state -> {
+          try {
+            return new Folders(state, namespace).search(searchPaths);
+          } catch (EffectiveException e) {
+            throw EffectiveErrors.of(e, state);
+          }
+        };
+    return call.perform(Action.BROWSE, Addresses.configs(namespace))
+        .run(() -> queries.readOnWorker(call, options, search))
+        .map(Versioned::get);
   }
 
   public Uni<Versioned<ApplicationList>> applications(

@@ -1,0 +1,78 @@
+package dev.muster.config.effective;
+
+import dev.muster.format.Property;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Merges layers and resolves placeholders as Config Server does. It is not thread-safe. */
+public final class SpringEnvironment {
+  /** The item name of the layer that holds the server's overrides. */
+  public static final String OVERRIDES = "overrides";
+
+  private static final Pattern ESCAPED = Pattern.compile("\\\\{1,2}\\$\\{");
+
+  private final List<Layer> lowestFirst;
+  private final References references = new References(this::lookUp);
+
+  public SpringEnvironment(List<Layer> layers, Map<String, String> overrides) {
+    Map<String, Property> properties = new LinkedHashMap<>();
+    overrides.forEach(
+        (key, value) -> properties.put(key, new Property(key, value, Property.Kind.STRING, 0, 0)));
+    lowestFirst = new ArrayList<>(layers);
+    lowestFirst.add(new Layer(OVERRIDES, 0, 0, "", OVERRIDES, false, false, -1, properties));
+  }
+
+  /** Returns the layers, lowest first. The last one holds the overrides. */
+  public List<Layer> layers() {
+    return Collections.unmodifiableList(lowestFirst);
+  }
+
+  /** Merges the layers. The keys with the same text before a bracket come from one layer. */
+  public Map<String, Property> merged() {
+    Map<String, Property> merged = new LinkedHashMap<>();
+    Map<String, Map<String, Property>> lists = new LinkedHashMap<>();
+    for (Layer layer : lowestFirst) {
+      Map<String, Map<String, Property>> own = new LinkedHashMap<>();
+      layer
+          .properties()
+          .forEach(
+              (key, property) -> {
+                int bracket = key.indexOf('[');
+                Map<String, Property> target =
+                    bracket < 0
+                        ? merged
+                        : own.computeIfAbsent(
+                            key.substring(0, bracket), list -> new LinkedHashMap<>());
+                target.put(key, property);
+              });
+      lists.putAll(own);
+    }
+    lists.values().forEach(merged::putAll);
+    return merged;
+  }
+
+  /**
+   * Replaces the placeholders in a text. Unknown ones stay as written.
+   *
+   * @throws EffectiveException if they are cyclic or exceed a limit
+   */
+  public String resolve(String text) {
+    String masked = ESCAPED.matcher(text).replaceAll("\\$_{");
+    return references.interpolate(masked).replace("$_{", "${");
+  }
+
+  private Merge.@Nullable Definition lookUp(String key) {
+    for (int i = lowestFirst.size() - 1; i >= 0; i--) {
+      Property property = lowestFirst.get(i).properties().get(key);
+      if (property != null) {
+        return new Merge.Definition(lowestFirst.get(i), property, null);
+      }
+    }
+    return null;
+  }
+}
