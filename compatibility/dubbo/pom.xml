@@ -15,6 +15,7 @@
 
   <properties>
     <dubbo.version>3.3.6</dubbo.version>
+    <nacos.version>2.5.1</nacos.version>
   </properties>
 
   <dependencies>
@@ -34,6 +35,19 @@
       <groupId>org.apache.dubbo</groupId>
       <artifactId>dubbo-zookeeper-curator5-spring-boot-starter</artifactId>
       <version>${dubbo.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.alibaba.nacos</groupId>
+      <artifactId>nacos-client</artifactId>
+      <version>${nacos.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- The Nacos client's older version does not fit the tests' jackson-databind. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+      <version>${jackson.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

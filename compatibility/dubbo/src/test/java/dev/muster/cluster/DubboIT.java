@@ -1,9 +1,12 @@
 package dev.muster.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Consumers find providers through Muster. */
 class DubboIT {
@@ -65,6 +69,45 @@ class DubboIT {
     }
   }
 
+  /** Nacos also serves as Dubbo's configuration and metadata center. A consumer has port 0. */
+  @ParameterizedTest
+  @ValueSource(strings = {"interface", "instance"})
+  void consumersFindProvidersThroughNacos(String mode) throws Exception {
+    assumeTrue(
+        mode.equals("interface") || Boolean.getBoolean("muster.soak"), "needs -Dmuster.soak");
+    try (var cluster =
+        new MusterCluster(1, data.resolve("muster"), Path.of("target", "muster-nacos")).start()) {
+      URI node = cluster.leader().uri();
+      String registry =
+          "nacos://" + node.getAuthority() + "?namespace=dubbo&register-consumer-url=true";
+      start("consumer", Consumer.class, data.resolve("heard").toString(), registry, mode);
+      provide("first", registry, mode);
+      awaitAnswer("first greets Ada");
+      if (mode.equals("interface")) {
+        assertEquals(
+            56,
+            awaitHost(node, "providers").at("/metadata/methods").asText().split(",", -1).length);
+        assertEquals(0, awaitHost(node, "consumers").get("port").asInt());
+      }
+
+      programs.get("first").close();
+      provide("second", registry, mode);
+      awaitAnswer("second greets Ada");
+    }
+  }
+
+  private static JsonNode awaitHost(URI node, String category) throws IOException {
+    var rest = new MusterClient(PATIENCE);
+    String path =
+        "/nacos/v1/ns/instance/list?namespaceId=dubbo&serviceName=%s:%s::"
+            .formatted(category, Greeter.class.getName());
+    Await.until(
+        PATIENCE,
+        () -> category + " are registered",
+        () -> rest.get(node, path).json().get("hosts").has(0));
+    return rest.get(node, path).json().at("/hosts/0");
+  }
+
   private void provide(String name, String registry, String mode) throws IOException {
     start(name, Provider.class, name, Integer.toString(Ports.free()), registry, mode);
   }
@@ -72,6 +115,7 @@ class DubboIT {
   private void start(String name, Class<?> main, String... arguments) throws IOException {
     List<String> options = new ArrayList<>(OPTIONS);
     options.add("-Djdk.net.hosts.file=" + data.resolve("hosts"));
+    options.add("-Duser.home=" + data.resolve(name)); // For the Nacos client's logs and caches.
     programs.put(name, new JavaProgram(name, options, main, arguments));
   }
 

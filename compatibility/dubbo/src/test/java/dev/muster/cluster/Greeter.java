@@ -1,7 +1,117 @@
 package dev.muster.cluster;
 
-/** The service that is provided and consumed. */
+/** The service that is provided and consumed. Dubbo lists its 56 methods in one metadata value. */
 public interface Greeter {
   /** Says who greets. */
   String greet(String guest);
+
+  default void findOrdersOfCustomer() {}
+
+  default void findInvoicesOfCustomer() {}
+
+  default void findPaymentsOfCustomer() {}
+
+  default void findRefundsOfCustomer() {}
+
+  default void findAddressesOfCustomer() {}
+
+  default void findCouponsOfCustomer() {}
+
+  default void findReviewsOfCustomer() {}
+
+  default void findShipmentsOfCustomer() {}
+
+  default void findSubscriptionsOfCustomer() {}
+
+  default void findTicketsOfCustomer() {}
+
+  default void findWishlistsOfCustomer() {}
+
+  default void countOrdersOfCustomer() {}
+
+  default void countInvoicesOfCustomer() {}
+
+  default void countPaymentsOfCustomer() {}
+
+  default void countRefundsOfCustomer() {}
+
+  default void countAddressesOfCustomer() {}
+
+  default void countCouponsOfCustomer() {}
+
+  default void countReviewsOfCustomer() {}
+
+  default void countShipmentsOfCustomer() {}
+
+  default void countSubscriptionsOfCustomer() {}
+
+  default void countTicketsOfCustomer() {}
+
+  default void countWishlistsOfCustomer() {}
+
+  default void createOrdersOfCustomer() {}
+
+  default void createInvoicesOfCustomer() {}
+
+  default void createPaymentsOfCustomer() {}
+
+  default void createRefundsOfCustomer() {}
+
+  default void createAddressesOfCustomer() {}
+
+  default void createCouponsOfCustomer() {}
+
+  default void createReviewsOfCustomer() {}
+
+  default void createShipmentsOfCustomer() {}
+
+  default void createSubscriptionsOfCustomer() {}
+
+  default void createTicketsOfCustomer() {}
+
+  default void createWishlistsOfCustomer() {}
+
+  default void updateOrdersOfCustomer() {}
+
+  default void updateInvoicesOfCustomer() {}
+
+  default void updatePaymentsOfCustomer() {}
+
+  default void updateRefundsOfCustomer() {}
+
+  default void updateAddressesOfCustomer() {}
+
+  default void updateCouponsOfCustomer() {}
+
+  default void updateReviewsOfCustomer() {}
+
+  default void updateShipmentsOfCustomer() {}
+
+  default void updateSubscriptionsOfCustomer() {}
+
+  default void updateTicketsOfCustomer() {}
+
+  default void updateWishlistsOfCustomer() {}
+
+  default void deleteOrdersOfCustomer() {}
+
+  default void deleteInvoicesOfCustomer() {}
+
+  default void deletePaymentsOfCustomer() {}
+
+  default void deleteRefundsOfCustomer() {}
+
+  default void deleteAddressesOfCustomer() {}
+
+  default void deleteCouponsOfCustomer() {}
+
+  default void deleteReviewsOfCustomer() {}
+
+  default void deleteShipmentsOfCustomer() {}
+
+  default void deleteSubscriptionsOfCustomer() {}
+
+  default void deleteTicketsOfCustomer() {}
+
+  default void deleteWishlistsOfCustomer() {}
 }

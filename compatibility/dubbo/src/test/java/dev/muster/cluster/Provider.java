@@ -41,7 +41,7 @@ final class Provider {
   }
 
   /**
-   * ZooKeeper, as Dubbo calls it.
+   * A registry at a ZooKeeper or Nacos address.
    *
    * @param mode what is registered: each {@code interface}, or the {@code instance} as a whole
    */

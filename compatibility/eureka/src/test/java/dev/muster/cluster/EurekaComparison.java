@@ -12,7 +12,9 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.w3c.dom.Element;
@@ -50,10 +52,10 @@ record EurekaComparison(HttpClient http, String eureka, String muster) {
         <status>UP</status><port enabled="false">80</port><securePort enabled="true">8443</securePort>
         <vipAddress>shop</vipAddress><secureVipAddress>pay</secureVipAddress>
         <dataCenterInfo class="com.netflix.appinfo.AmazonInfo">
-          <name>Amazon</name><metadata><instance-id>i-1</instance-id></metadata>
+          <name>Amazon</name><metadata><instance-id>i-1</instance-id><availability-zone>a</availability-zone></metadata>
         </dataCenterInfo>
         <leaseInfo><renewalIntervalInSecs>20</renewalIntervalInSecs><durationInSecs>600</durationInSecs></leaseInfo>
-        <metadata><secure>true</secure><a__b>c</a__b></metadata><lastDirtyTimestamp>5</lastDirtyTimestamp>
+        <metadata><a__b>c</a__b></metadata><lastDirtyTimestamp>5</lastDirtyTimestamp>
       </instance>
       """;
 
@@ -104,6 +106,74 @@ record EurekaComparison(HttpClient http, String eureka, String muster) {
       write("DELETE", "apps/" + path, "");
     }
     compareReads("apps/delta", "apps/PAY");
+  }
+
+  /** Sends a random sequence of registrations, heartbeats, overrides and removals. */
+  void runRandom(long seed, int steps) throws Exception {
+    var random = new Random(seed);
+    List<String> history = new ArrayList<>();
+    for (int step = 0; step < steps; step++) {
+      String app = pick(random, "CART", "MY APP");
+      // Eureka keeps overrides by id alone, so the applications share no id.
+      String id = app.charAt(0) + pick(random, "1", ":2");
+      String base = "apps/" + app.replace(" ", "%20");
+      String instance = base + "/" + id;
+      String status = pick(random, "UP", "UP", "DOWN", "STARTING", "OUT_OF_SERVICE");
+      int dirtyMillis = 1 + step + random.nextInt(30);
+      Request request =
+          switch (random.nextInt(12)) {
+            case 0, 1, 2, 3 ->
+                new Request("POST", base, randomInstance(random, app, id, status, dirtyMillis));
+            case 4, 5 -> new Request("PUT", instance + "?lastDirtyTimestamp=" + dirtyMillis, "");
+            case 6, 7 -> new Request("PUT", instance + "/status?value=" + status, "");
+            case 8, 9 ->
+                new Request(
+                    "DELETE", instance + "/status" + pick(random, "", "?value=" + status), "");
+            case 10 ->
+                new Request(
+                    "PUT", instance + "/metadata?" + pick(random, "zone=b", "weight=0", "a="), "");
+            default -> new Request("DELETE", instance, "");
+          };
+      history.add(
+          request.method + " " + request.path + " (" + id + " " + status + " " + dirtyMillis + ")");
+      Supplier<String> context = () -> "seed " + seed + " after\n" + String.join("\n", history);
+      assertEquals(
+          send(eureka, request.method, request.path, request.body, JSON).statusCode(),
+          send(muster, request.method, request.path, request.body, JSON).statusCode(),
+          context);
+      // Eureka would serve "vips/shop" from a cache that a list of addresses does not invalidate.
+      for (String path : List.of("apps", pick(random, instance, "instances/" + id, "svips/cart"))) {
+        assertEquals(
+            withoutIdleOverrides(read(eureka, path, JSON)), read(muster, path, JSON), context);
+      }
+    }
+  }
+
+  private record Request(String method, String path, String body) {}
+
+  private static String randomInstance(
+      Random random, String app, String id, String status, int dirtyMillis) {
+    return CART.formatted(id, status, dirtyMillis)
+        .replace("CART", app)
+        .replace("\"$\": 8080", "\"$\": " + pick(random, "8080", "0", "-1"))
+        .replace("<7>", pick(random, "<7>", "two\\nlines", "x".repeat(2_048)))
+        .replace(
+            "\"vipAddress\"",
+            pick(random, "", "\"securePort\": {\"$\": 8443, \"@enabled\": \"true\"}, ")
+                + "\"vipAddress\"");
+  }
+
+  /**
+   * Muster hides the override UP of an instance that is not up, because Stork would route to it.
+   */
+  private static String withoutIdleOverrides(String canonical) {
+    return canonical.replaceAll(
+        "overriddenStatus=\"UP\"(?=(?:(?!status=).)*+status=\"(?!UP))",
+        "overriddenStatus=\"UNKNOWN\"");
+  }
+
+  private static String pick(Random random, String... choices) {
+    return choices[random.nextInt(choices.length)];
   }
 
   private void register(String id, String status, long dirtyMillis) throws Exception {

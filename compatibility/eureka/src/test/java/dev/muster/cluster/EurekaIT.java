@@ -191,11 +191,14 @@ class EurekaIT {
           TIMEOUT,
           () -> "Eureka is open",
           () -> server.getBean(PeerAwareInstanceRegistry.class).shouldAllowAccess(false));
-      new EurekaComparison(
+      var comparison =
+          new EurekaComparison(
               HTTP,
               "http://127.0.0.1:" + port + "/eureka/",
-              node.resolve("/ns/compared/eureka/").toString())
-          .run();
+              node.resolve("/ns/compared/eureka/").toString());
+      comparison.run();
+      comparison.runRandom(
+          Long.getLong("muster.seed", 1), Boolean.getBoolean("muster.soak") ? 3_000 : 300);
     }
   }
 

@@ -11,6 +11,8 @@ import com.alibaba.nacos.api.NacosFactory;
 import com.alibaba.nacos.api.config.ConfigService;
 import com.alibaba.nacos.api.config.listener.AbstractListener;
 import com.alibaba.nacos.api.exception.NacosException;
+import com.alibaba.nacos.api.naming.NamingMaintainFactory;
+import com.alibaba.nacos.api.naming.NamingMaintainService;
 import com.alibaba.nacos.api.naming.NamingService;
 import com.alibaba.nacos.api.naming.listener.NamingEvent;
 import com.alibaba.nacos.api.naming.pojo.Instance;
@@ -112,8 +114,10 @@ class NacosIT {
             .formatHex(MessageDigest.getInstance("MD5").digest("name: 名".getBytes(UTF_8)));
     assertTrue(config.publishConfigCas("db.yaml", "pay", "name: b", md5));
     assertFalse(config.publishConfigCas("db.yaml", "pay", "name: c", md5));
-    assertFalse(config.publishConfig("db.yaml", "pay", "name: ["));
+    assertFalse(config.publishConfig("db.yaml", "pay", "name: [", "yaml"));
     await("name: b", seen::get);
+    assertTrue(config.publishConfig("db.yaml", "pay", "name: @name@"));
+    await("name: @name@", seen::get);
 
     publish("pay/db.yaml", "name: rest");
     await("name: rest", seen::get);
@@ -161,6 +165,40 @@ class NacosIT {
     awaitPush(pushes, 3);
     provider.shutDown();
     awaitPush(pushes);
+  }
+
+  @Test
+  @SuppressWarnings("deprecation") // Nacos 3 has a new client for operators, but Nacos 2 has not.
+  void anOperatorsUpdateSurvivesARestartOfTheProvider() throws Exception {
+    NamingService consumer = naming(cluster.nodes());
+    var pushes = subscribe(consumer, "stock", GROUP);
+    NamingService provider = naming(cluster.nodes());
+    Instance registered = instance(1);
+    registered.addMetadata("version", "2");
+    provider.registerInstance("stock", registered);
+    awaitPush(pushes, 1);
+
+    NamingMaintainService operator =
+        NamingMaintainFactory.createMaintainService(settings(List.of(leader()), token));
+    clients.add(operator::shutDown);
+    Instance update = instance(1);
+    update.setEnabled(false);
+    operator.updateInstance("stock", update);
+    awaitPush(pushes);
+    provider.shutDown();
+    await(0, () -> instances("stock").size());
+    naming(cluster.nodes()).batchRegisterInstance("stock", GROUP, List.of(registered, instance(2)));
+    await(2, () -> instances("stock").size());
+    awaitPush(pushes, 2);
+
+    update.setEnabled(true);
+    update.addMetadata("canary", "true");
+    operator.updateInstance("stock", update);
+    awaitPush(pushes, 1, 2);
+    assertEquals(
+        Map.of("version", "2", "canary", "true"),
+        consumer.getAllInstances("stock").get(0).getMetadata());
+    assertEquals("stock", operator.queryService("stock").getName());
   }
 
   @Test
