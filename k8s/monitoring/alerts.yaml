@@ -69,6 +69,12 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: "{{ $labels.instance }} is rejecting requests. Its log names the caller."
+        - alert: MusterClientsRejected
+          expr: rate(muster_clients_rejected_total[5m]) > 0
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: "{{ $labels.instance }} has no memory for more {{ $labels.use }}. Add heap or nodes."
         - alert: MusterMassFailure
           expr: max by (namespace, job) (muster_services_protected + muster_zones_protected) > 0
           for: 1m

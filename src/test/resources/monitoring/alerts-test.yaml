@@ -23,6 +23,8 @@ tests:
         values: 0x10 1+5x60
       - series: 'muster_requests_limited_total{job="muster"}'
         values: 0x10 1+5x60
+      - series: 'muster_clients_rejected_total{job="muster", use="http_connections"}'
+        values: 0x10 1+5x60
       - series: 'muster_services_protected{job="muster"}'
         values: 0x10 1x60
       - series: 'muster_clock_behind_seconds{job="muster"}'
@@ -52,6 +54,7 @@ tests:
           - {labels: '{alertname="MusterDataNearLimit"}', value: 1}
           - {labels: '{alertname="MusterLeaderTaskRejected"}', value: 1}
           - {labels: '{alertname="MusterRateLimited"}', value: 1}
+          - {labels: '{alertname="MusterClientsRejected"}', value: 1}
           - {labels: '{alertname="MusterMassFailure"}', value: 1}
           - {labels: '{alertname="MusterClockBehind"}', value: 1}
           - {labels: '{alertname="MusterBackupFailing"}', value: 1}

@@ -204,6 +204,19 @@ class OverloadIT {
   }
 
   @Test
+  void excessNacosSubscriptionsAreRejected() {
+    int code = 0;
+    NacosTestClient connection = null;
+    for (int i = 0; i < 20_000 && code == 0; i++) {
+      connection = i % 3_000 == 0 ? nacos() : connection;
+      Map<String, Object> service = Map.of("serviceName", "s" + i, "subscribe", true);
+      code = connection.request("SubscribeService", service).path("errorCode").asInt();
+    }
+    assertEquals(429, code);
+    assertTrue(connection.request("HealthCheck", Map.of()).path("success").asBoolean());
+  }
+
+  @Test
   @Tag("soak")
   void allLimitsHoldTogetherWithAFullTree() throws Exception {
     String content = "x".repeat(530_000); // Occupies twice its size under G1.
