@@ -6,6 +6,7 @@ import dev.muster.core.Limits;
 import dev.muster.core.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -62,7 +63,7 @@ public enum Priority {
         }
       }
       return new Rule(
-          transaction.guards().stream().anyMatch(guard -> LEADER.equals(guard.path())),
+          transaction.guards().stream().anyMatch(guard -> Objects.equals(guard.path(), LEADER)),
           !released.isEmpty());
     }
 
