@@ -74,11 +74,11 @@ class ReserveTest {
     assertTrue(start / 2 > Reserve.BYTES_MIN);
 
     writeUntilRejected(i -> put("/services/n/s/" + i, 8_000));
-    assertEquals(start * 1.25, size(), 8_000);
+    assertEquals(start * 1.25, (double) size(), 8_000);
     assertTrue(asLeader(put("/services/n/s/" + (INSTANCES - 1), 8_000)));
 
     writeUntilRejected(i -> put("/muster/access/" + i, 8_000));
-    assertEquals(start * 1.5, size(), 8_500);
+    assertEquals(start * 1.5, (double) size(), 8_500);
     assertFalse(asLeader(put("/muster/more", 9_000)));
     assertTrue(accepts(new Change.Delete(Path.of("/config/n/0")), put("/muster/access/x", 0)));
   }

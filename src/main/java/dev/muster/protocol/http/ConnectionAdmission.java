@@ -36,8 +36,13 @@ final class ConnectionAdmission {
       AttributeKey.valueOf(ConnectionAdmission.class, "admission");
 
   private static final String OVERLOADED =
-      "HTTP/1.1 503 Service Unavailable\r\nRetry-After: 1\r\nConnection: close\r\n"
-          + "Content-Length: 0\r\n\r\n";
+      """
+      HTTP/1.1 503 Service Unavailable\r
+      Retry-After: 1\r
+      Connection: close\r
+      Content-Length: 0\r
+      \r
+      """;
 
   private final ClientMemory memory;
 

@@ -20,8 +20,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @QuarkusTest
 class PublishWarningsTest extends EffectiveRequests {
-  @Inject LocalLedger ledger;
-
   private ValidatableResponse send(String method, String target, String body) {
     return given()
         .contentType(method.equals("POST") ? "application/json" : "text/plain; charset=utf-8")
