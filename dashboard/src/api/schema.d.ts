@@ -1068,7 +1068,8 @@ export interface paths {
         put?: never;
         /** Publish an earlier release again, or restore a deleted item */
         post: operations["rollBackConfig"];
-        delete?: never;
+        /** Permanently delete an item's earlier releases, or a deleted item's history */
+        delete: operations["purgeHistory"];
         options?: never;
         head?: never;
         patch?: never;
@@ -2385,6 +2386,8 @@ export interface components {
             startedMillis: number;
             /** Format: int64 */
             term: number;
+            /** @description The members that are down or too old to enable a pending feature; absent if none is pending */
+            upgradeWaitsFor?: string[];
             version: string;
         };
         /** @description id, address, port, weight, zone */
@@ -2718,6 +2721,7 @@ export interface components {
         };
         HttpCheck: {
             address?: string;
+            body?: string;
             bodyContains?: string;
             /** @description For example `200-299,304` */
             expectedStatus?: string;
@@ -2731,7 +2735,7 @@ export interface components {
             /** Format: int32 */
             intervalSeconds?: number;
             /** @enum {string} */
-            method?: "GET" | "HEAD" | "OPTIONS" | "POST";
+            method?: "GET" | "HEAD" | "OPTIONS" | "POST" | "PUT" | "PATCH" | "DELETE";
             path?: string;
             /** @description A port number, or the name of one of the instance's ports */
             port?: components["schemas"]["PortNumber"] | string;
@@ -6841,6 +6845,8 @@ export interface operations {
                 dryRun?: boolean;
                 /** @description The namespace to copy from */
                 from: string;
+                /** @description `keep` stores files that do not parse as opaque items and skips those that cannot be stored; `reject` (default) fails on them */
+                invalid?: "reject" | "keep";
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
                 /** @description `mirror` deletes items missing from the source; `merge` (default) keeps them */
@@ -8348,6 +8354,46 @@ export interface operations {
             507: components["responses"]["Status507"];
         };
     };
+    purgeHistory: {
+        parameters: {
+            query?: {
+                /** @description The author of the change, recorded in the history */
+                author?: string;
+                /** @description The reason for the change, recorded in the history */
+                message?: string;
+            };
+            header?: never;
+            path: {
+                /** @description A hierarchical name. Slashes may be encoded as %2F */
+                item: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    ETag: components["headers"]["ETag"];
+                    "Muster-Revision": components["headers"]["Muster-Revision"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Deleted"];
+                };
+            };
+            400: components["responses"]["Status400"];
+            401: components["responses"]["Status401"];
+            403: components["responses"]["Status403"];
+            404: components["responses"]["Status404"];
+            409: components["responses"]["Status409"];
+            429: components["responses"]["Status429"];
+            500: components["responses"]["Status500"];
+            503: components["responses"]["Status503"];
+            507: components["responses"]["Status507"];
+        };
+    };
     importConfigs: {
         parameters: {
             query?: {
@@ -8363,6 +8409,8 @@ export interface operations {
                 environment?: string;
                 /** @description The archive format; detected by default */
                 format?: "auto" | "muster" | "directory" | "nacos" | "consul" | "apollo";
+                /** @description `keep` stores files that do not parse as opaque items and skips those that cannot be stored; `reject` (default) fails on them */
+                invalid?: "reject" | "keep";
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
                 /** @description `mirror` deletes items missing from the source; `merge` (default) keeps them */
@@ -9485,6 +9533,8 @@ export interface operations {
                 diff?: boolean;
                 /** @description Reports the changes without applying them */
                 dryRun?: boolean;
+                /** @description `keep` stores files that do not parse as opaque items and skips those that cannot be stored; `reject` (default) fails on them */
+                invalid?: "reject" | "keep";
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
                 /** @description `mirror` deletes items missing from the source; `merge` (default) keeps them */
