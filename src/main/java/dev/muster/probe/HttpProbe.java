@@ -1,5 +1,9 @@
 package dev.muster.probe;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import java.net.URISyntaxException;
+import java.net.URI;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.check.CheckLimits;
 import dev.muster.discovery.check.CheckSpec;
@@ -19,8 +23,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
- * One request over a connection of its own: that the instance takes connections is a part of the
- * answer. No redirect is followed, and no more is read than is needed.
+ * Sends each request over a new connection, because accepting one is part of being healthy, and
+ * reads no more than it needs. A redirect never leads to another address or port.
  */
 final class HttpProbe {
   private static final int TOO_MANY_REQUESTS = 429;
@@ -29,20 +33,31 @@ final class HttpProbe {
   private static final int EXCERPT_BYTES_MAX = 256;
 
   private static final int HEADER_BYTES_MAX = 16 << 10;
+  private static final int REDIRECTS_MAX = 10;
+  private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
 
   private final Attempt attempt;
   private final CheckSpec.Http spec;
+  private final InetAddress judged;
+  private final String method;
+  private final String path;
+  private final int redirects;
 
-  private HttpProbe(Attempt attempt, CheckSpec.Http spec) {
+  private HttpProbe(
+      Attempt attempt, CheckSpec.Http spec, InetAddress judged, String method, String path, int redirects) {
     this.attempt = attempt;
     this.spec = spec;
+    this.judged = judged;
+    this.method = method;
+    this.path = path;
+    this.redirects = redirects;
   }
 
   static void run(Attempt attempt, CheckSpec.Http spec, InetAddress judged) {
-    new HttpProbe(attempt, spec).run(judged);
+    new HttpProbe(attempt, spec, judged, spec.method(), spec.path(), 0).run();
   }
 
-  private void run(InetAddress judged) {
+  private void run() {
     HttpClient client = attempt.vertx().createHttpClient(options());
     attempt.closing(() -> client.close());
     RequestOptions request =
@@ -50,8 +65,8 @@ final class HttpProbe {
             .setServer(attempt.socketAddress(judged, attempt.serverName()))
             .setHost(attempt.serverName())
             .setPort(attempt.target().port())
-            .setMethod(HttpMethod.valueOf(spec.method()))
-            .setURI(spec.path())
+            .setMethod(HttpMethod.valueOf(method))
+            .setURI(path)
             .setFollowRedirects(false);
     client.request(request).onSuccess(this::send).onFailure(attempt::failed);
   }
@@ -84,7 +99,7 @@ final class HttpProbe {
       request.putHeader(header.getKey(), header.getValue());
     }
     request.exceptionHandler(attempt::failed);
-    String body = spec.body();
+    String body = method.equals(spec.method()) ? spec.body() : null;
     (body == null ? request.send() : request.send(body))
         .onSuccess(this::answered)
         .onFailure(attempt::failed);
@@ -94,7 +109,11 @@ final class HttpProbe {
     int status = response.statusCode();
     String told = "HTTP " + status + " " + response.statusMessage();
     response.exceptionHandler(attempt::failed);
-    if (!spec.expectedStatus().contains(status)) {
+    String next = redirectedPath(response);
+    if (next != null) {
+      String nextMethod = status >= 307 || method.equals("HEAD") ? method : "GET";
+      new HttpProbe(attempt, spec, judged, nextMethod, next, redirects + 1).run();
+    } else if (!spec.expectedStatus().contains(status)) {
       Health health = status == TOO_MANY_REQUESTS ? Health.WARNING : Health.CRITICAL;
       quote(response, health, told);
     } else if (spec.bodyContains() == null) {
@@ -103,6 +122,35 @@ final class HttpProbe {
       attempt.stage(told + ", reading its body");
       search(response, told, spec.bodyContains());
     }
+  }
+
+  /** Returns the path to request next, or null if the response is not a redirect to follow. */
+  private @Nullable String redirectedPath(HttpClientResponse response) {
+    String location = response.getHeader("location");
+    if (!spec.followRedirects()
+        || !REDIRECTS.contains(response.statusCode())
+        || redirects == REDIRECTS_MAX
+        || location == null) {
+      return null;
+    }
+    try {
+      String scheme = spec.tls() == null ? "http" : "https";
+      String host = attempt.serverName();
+      String authority = (host.contains(":") ? "[" + host + "]" : host) + ":" + attempt.target().port();
+      URI from = new URI(scheme + "://" + spec.headers().getOrDefault("host", authority) + path);
+      URI to = new URI(from.resolve(new URI(location)).toASCIIString());
+      return origin(to).equalsIgnoreCase(origin(from))
+          ? (to.getRawPath().isEmpty() ? "/" : to.getRawPath())
+              + (to.getRawQuery() == null ? "" : "?" + to.getRawQuery())
+          : null;
+    } catch (URISyntaxException malformed) {
+      return null;
+    }
+  }
+
+  private static String origin(URI uri) {
+    String defaultPort = "https".equalsIgnoreCase(uri.getScheme()) ? ":443$" : ":80$";
+    return (uri.getScheme() + "://" + uri.getRawAuthority()).replaceFirst(defaultPort, "");
   }
 
   /** The verdict is clear; what the body begins with is worth telling if it comes in time. */

@@ -28,7 +28,7 @@ class ExtendedChecksTest extends LeaseWorld {
           StatusRanges.SUCCESS,
           null,
           null,
-          "secret");
+          "secret", false);
 
   @Test
   void aCheckThatAnOlderMemberCannotReadNeedsTheFeature() {

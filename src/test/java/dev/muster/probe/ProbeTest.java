@@ -1,5 +1,6 @@
 package dev.muster.probe;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -189,6 +190,39 @@ class ProbeTest {
       assertFound(Health.CRITICAL, "HTTP 302", probe(server, get()));
       assertFound(Health.PASSING, "302", probe(server, get(StatusRanges.parse("302"), null)));
       assertEquals(0, other.connections());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/ok?full=1,               PASSING,  HTTP 200",
+    "ok?full=1,                PASSING,  HTTP 200",
+    "http://127.0.0.1:PORT/ok?full=1, PASSING, HTTP 200",
+    "/down,                    CRITICAL, HTTP 503",
+    "/health,                  CRITICAL, HTTP 302",
+    "http://127.0.0.1:1/ok,    CRITICAL, HTTP 302",
+    "//127.0.0.2:PORT/ok,      CRITICAL, HTTP 302",
+    "mailto:a,                 CRITICAL, HTTP 302",
+    "not a URI,                CRITICAL, HTTP 302",
+  })
+  void followsRedirectsWithinTheOriginOnRequest(String location, Health health, String output)
+      throws Exception {
+    try (TestServer server =
+        TestServer.tcp(
+            socket -> {
+              String target = TestServer.readHead(socket).split(" ", 3)[1];
+              String status =
+                  switch (target) {
+                    case "/health" -> "302 Found\r\nLocation: " + location;
+                    case "/ok?full=1" -> "200 OK";
+                    default -> "503 Unavailable";
+                  };
+              TestServer.write(socket, answer(status.replace("PORT", "" + socket.getLocalPort()), ""));
+            })) {
+      var spec =
+          new CheckSpec.Http(
+              terms(20_000), "/health", "GET", new TreeMap<>(), StatusRanges.SUCCESS, null, null, null, true);
+      assertFound(health, output, probe(server, spec));
     }
   }
 

@@ -76,6 +76,9 @@ public final class CheckJson {
     json.writeStringField("expectedStatus", http.expectedStatus().toString());
     writeIfTold(json, "bodyContains", http.bodyContains());
     writeIfTold(json, "body", http.body());
+    if (http.followRedirects()) {
+      json.writeBooleanField("followRedirects", true);
+    }
   }
 
   private static void writeIfTold(JsonGenerator json, String field, @Nullable String value)
@@ -212,7 +215,8 @@ public final class CheckJson {
         status == null ? StatusRanges.SUCCESS : StatusRanges.parse(status),
         fields.text("bodyContains"),
         https && tls == null ? TlsTerms.DEFAULT : tls,
-        fields.text("body"));
+        fields.text("body"),
+ fields.flag("followRedirects", false));
   }
 
   private static SortedMap<String, String> headers(@Nullable JsonNode json) {

@@ -36,17 +36,18 @@ public sealed interface CheckSpec {
   default boolean isExtended() {
     return terms().timeoutMillis() > terms().intervalMillis()
         || (this instanceof Http http
-            && (http.body != null || !Http.BASELINE_METHODS.contains(http.method)));
+            && (http.body != null || http.followRedirects || !Http.BASELINE_METHODS.contains(http.method)));
   }
 
   /**
-   * A request. Redirects are not followed: a redirect is a good answer if its status is expected.
+   * An HTTP request.
    *
    * @param path from the slash on, with the query if there is one
    * @param headers by lower-case name; {@code host} replaces the address
    * @param bodyContains what must be found among the first bytes of the body; absent for anything
    * @param tls absent for http, there for https
    * @param body the request body, or null for none
+   * @param followRedirects whether to follow those that keep the scheme, host and port
    */
   record Http(
       CheckTerms terms,
@@ -56,7 +57,8 @@ public sealed interface CheckSpec {
       StatusRanges expectedStatus,
       @Nullable String bodyContains,
       @Nullable TlsTerms tls,
-      @Nullable String body)
+      @Nullable String body,
+      boolean followRedirects)
       implements CheckSpec {
     public static final Set<String> METHODS =
         Set.of("GET", "HEAD", "OPTIONS", "POST", "PUT", "PATCH", "DELETE");
@@ -114,7 +116,7 @@ public sealed interface CheckSpec {
         StatusRanges expectedStatus,
         @Nullable String bodyContains,
         @Nullable TlsTerms tls) {
-      this(terms, path, method, headers, expectedStatus, bodyContains, tls, null);
+      this(terms, path, method, headers, expectedStatus, bodyContains, tls, null, false);
     }
 
     /** A GET that any success answers well. */

@@ -112,7 +112,7 @@ record CheckDefinition(
   /**
    * Converts an HTTP, TCP or gRPC check of the instance at an address.
    *
-   * @param extended whether every member accepts a timeout above the interval
+   * @param extended whether every member accepts redirects and a timeout above the interval
    */
   CheckSpec toSpec(String specId, String address, boolean extended) {
     Matcher target = TARGET.matcher(or(http, or(tcp, or(grpc, ""))));
@@ -136,7 +136,8 @@ record CheckDefinition(
         StatusRanges.SUCCESS,
         null,
         isHttps(target) ? tls() : null,
-        Fields.isSet(body) ? body : null);
+        Fields.isSet(body) ? body : null,
+ extended);
   }
 
   private static boolean isHttps(Matcher target) {
