@@ -185,7 +185,7 @@ class RefusalTest {
   void numbersAreForEver() {
     assertEquals(List.of(1, 2, 3, 4), numbers(Event.Type.values(), Event.Type::number));
     assertEquals(List.of(1, 2, 3, 4), numbers(Proposer.Verdict.values(), Proposer.Verdict::number));
-    assertEquals(List.of(1), numbers(Feature.values(), Feature::number));
+    assertEquals(List.of(1, 2, 3), numbers(Feature.values(), Feature::number));
     List<Integer> refusals = numbers(Refusal.values(), Refusal::number);
     Set<Integer> distinct = new HashSet<>(refusals);
     assertEquals(refusals.size(), distinct.size(), "two refusals share a number");

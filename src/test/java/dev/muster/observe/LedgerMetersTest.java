@@ -129,6 +129,7 @@ class LedgerMetersTest {
     named.remove("muster_requests_limited_total"); // AccessResourceTest does
     named.remove("muster_history_evictions_total"); // FullClusterIT does
     named.remove("muster_leader_task_rejections_total"); // FullClusterIT does
+    named.removeIf(name -> name.startsWith("muster_clients_")); // OverloadIT does
     named.remove("muster_nacos_connections"); // NacosGrpcTest does
     named.removeIf(name -> name.startsWith("muster_zookeeper_")); // ZooKeeperProducerTest does
     for (String name : named) {
