@@ -1,9 +1,5 @@
 package dev.muster.probe;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
-import java.net.URISyntaxException;
-import java.net.URI;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.check.CheckLimits;
 import dev.muster.discovery.check.CheckSpec;
@@ -19,8 +15,12 @@ import io.vertx.core.http.RequestOptions;
 import io.vertx.core.tracing.TracingPolicy;
 import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends each request over a new connection, because accepting one is part of being healthy, and
@@ -44,7 +44,12 @@ final class HttpProbe {
   private final int redirects;
 
   private HttpProbe(
-      Attempt attempt, CheckSpec.Http spec, InetAddress judged, String method, String path, int redirects) {
+      Attempt attempt,
+      CheckSpec.Http spec,
+      InetAddress judged,
+      String method,
+      String path,
+      int redirects) {
     this.attempt = attempt;
     this.spec = spec;
     this.judged = judged;
@@ -136,7 +141,8 @@ final class HttpProbe {
     try {
       String scheme = spec.tls() == null ? "http" : "https";
       String host = attempt.serverName();
-      String authority = (host.contains(":") ? "[" + host + "]" : host) + ":" + attempt.target().port();
+      String authority =
+          (host.contains(":") ? "[" + host + "]" : host) + ":" + attempt.target().port();
       URI from = new URI(scheme + "://" + spec.headers().getOrDefault("host", authority) + path);
       URI to = new URI(from.resolve(new URI(location)).toASCIIString());
       return origin(to).equalsIgnoreCase(origin(from))

@@ -115,7 +115,8 @@ class OverloadIT {
             .get(uri, ITEM, "If-None-Match", etag, "Prefer", "wait=60")
             .expect(429);
     assertEquals("too-many-watchers", excess.code());
-    assertTrue(client.get(uri, "/q/metrics").text().contains("\nmuster_clients_memory_budget_bytes "));
+    assertTrue(
+        client.get(uri, "/q/metrics").text().contains("\nmuster_clients_memory_budget_bytes "));
     assertEquals(List.of("1"), excess.headers().allValues("Retry-After"));
     newClientsCanProbeRenewAndWrite();
     assertEquals(200, status(existing));

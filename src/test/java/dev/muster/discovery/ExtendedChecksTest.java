@@ -28,7 +28,8 @@ class ExtendedChecksTest extends LeaseWorld {
           StatusRanges.SUCCESS,
           null,
           null,
-          "secret", false);
+          "secret",
+          false);
 
   @Test
   void aCheckThatAnOlderMemberCannotReadNeedsTheFeature() {

@@ -1,6 +1,5 @@
 package dev.muster.probe;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -35,6 +34,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Probes of servers that do as they should, and of servers that do not. */
@@ -217,11 +217,20 @@ class ProbeTest {
                     case "/ok?full=1" -> "200 OK";
                     default -> "503 Unavailable";
                   };
-              TestServer.write(socket, answer(status.replace("PORT", "" + socket.getLocalPort()), ""));
+              TestServer.write(
+                  socket, answer(status.replace("PORT", "" + socket.getLocalPort()), ""));
             })) {
       var spec =
           new CheckSpec.Http(
-              terms(20_000), "/health", "GET", new TreeMap<>(), StatusRanges.SUCCESS, null, null, null, true);
+              terms(20_000),
+              "/health",
+              "GET",
+              new TreeMap<>(),
+              StatusRanges.SUCCESS,
+              null,
+              null,
+              null,
+              true);
       assertFound(health, output, probe(server, spec));
     }
   }

@@ -216,7 +216,7 @@ public final class CheckJson {
         fields.text("bodyContains"),
         https && tls == null ? TlsTerms.DEFAULT : tls,
         fields.text("body"),
- fields.flag("followRedirects", false));
+        fields.flag("followRedirects", false));
   }
 
   private static SortedMap<String, String> headers(@Nullable JsonNode json) {

@@ -36,7 +36,9 @@ public sealed interface CheckSpec {
   default boolean isExtended() {
     return terms().timeoutMillis() > terms().intervalMillis()
         || (this instanceof Http http
-            && (http.body != null || http.followRedirects || !Http.BASELINE_METHODS.contains(http.method)));
+            && (http.body != null
+                || http.followRedirects
+                || !Http.BASELINE_METHODS.contains(http.method)));
   }
 
   /**

@@ -137,7 +137,7 @@ record CheckDefinition(
         null,
         isHttps(target) ? tls() : null,
         Fields.isSet(body) ? body : null,
- extended);
+        extended);
   }
 
   private static boolean isHttps(Matcher target) {

@@ -137,7 +137,8 @@ final class InstanceSchemas {
       @Schema(enumeration = {"GET", "HEAD", "OPTIONS", "POST", "PUT", "PATCH", "DELETE"})
           @Nullable String method,
       @Schema(maxLength = CheckLimits.REQUEST_BODY_BYTES_MAX) @Nullable String body,
-      @Schema(description = "Follows redirects that keep the scheme, host and port") @Nullable Boolean followRedirects,
+      @Schema(description = "Follows redirects that keep the scheme, host and port")
+          @Nullable Boolean followRedirects,
       @Schema(maxProperties = CheckLimits.HEADERS_MAX) @Nullable Map<String, String> headers,
       @Schema(description = "For example `200-299,304`") @Nullable String expectedStatus,
       @Schema(maxLength = CheckLimits.BODY_CONTAINS_BYTES_MAX) @Nullable String bodyContains,
