@@ -37,10 +37,6 @@ public record Muster(Server server, String namespace) {
         .toList();
   }
 
-  List<String> services() {
-    return list("services?", "services").stream().map(each -> each.path("name").asText()).toList();
-  }
-
   private List<JsonNode> list(String resource, String field) {
     List<JsonNode> all = new ArrayList<>();
     String cursor = "";

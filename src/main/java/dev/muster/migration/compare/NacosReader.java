@@ -43,7 +43,7 @@ public final class NacosReader {
   private Plan plan(Muster muster) {
     Set<String> configs =
         list(
-            "/v1/cs/configs?search=accurate&dataId=&group=&tenant=%s",
+ old,           "/v1/cs/configs?search=accurate&dataId=&group=&tenant=%s",
             "/totalCount",
             "/pageItems",
             each -> each.path("group").asText() + "/" + each.path("dataId").asText());
@@ -57,15 +57,8 @@ public final class NacosReader {
         secrets.add(id);
       }
     }
-    Set<String> services =
-        list(
-            "/v1/ns/catalog/services?withInstances=false&namespaceId=%s",
-            "/count",
-            "/serviceList",
-            each -> each.path("groupName").asText() + "@@" + each.path("name").asText());
-    muster
-        .services()
-        .forEach(name -> services.add(name.contains("@@") ? name : DEFAULT_GROUP + "@@" + name));
+    Set<String> services = services(old);
+    services.addAll(services(muster.adapter("/nacos")));
     List<Query> queries = new ArrayList<>();
     for (String id : configs) {
       boolean secret =
@@ -84,12 +77,21 @@ public final class NacosReader {
             "Beta and gray releases are not compared."));
   }
 
+  private Set<String> services(Server server) {
+    return list(
+        server,
+        "/v1/ns/catalog/services?withInstances=false&namespaceId=%s",
+        "/count",
+        "/serviceList",
+        each -> each.path("groupName").asText() + "@@" + each.path("name").asText());
+  }
+
   /** Collects names from all pages, and fails if they are fewer than the server's total. */
   private Set<String> list(
-      String path, String total, String elements, Function<JsonNode, String> name) {
+      Server server, String path, String total, String elements, Function<JsonNode, String> name) {
     Set<String> names = new TreeSet<>();
     for (int page = 1; ; page++) {
-      Response response = old.get(path + "&pageNo=%s&pageSize=%s", tenant, page, PAGE_SIZE);
+      Response response = server.get(path + "&pageNo=%s&pageSize=%s", tenant(server), page, PAGE_SIZE);
       int before = names.size();
       response.json("").at(elements).forEach(each -> names.add(name.apply(each)));
       if (names.size() >= response.json(total).asInt()) {
