@@ -1,5 +1,7 @@
 package dev.muster.config.history;
 
+import dev.muster.config.item.Configs;
+import dev.muster.ledger.Precondition;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
@@ -79,11 +81,11 @@ public final class Histories {
   }
 
   /** Deletes an item's superseded releases, or the whole history of a deleted item. */
-  public static CompletableFuture<Outcome> purge(Ledger ledger, String namespace, String item) {
-    return Writes.run(ledger, state -> purge(state, namespace, item));
+  public static CompletableFuture<Outcome> purge(Ledger ledger, String namespace, String item, Precondition precondition) {
+    return Writes.run(ledger, state -> purge(state, namespace, item, precondition));
   }
 
-  private static Writes.Decision purge(State state, String namespace, String item) {
+  private static Writes.Decision purge(State state, String namespace, String item, Precondition precondition) {
     if (!NamespaceNodes.exists(state, namespace)) {
       return Namespaces.unknown(namespace);
     }
@@ -91,6 +93,11 @@ public final class Histories {
     Node history = state.tree().find(path);
     if (history == null || history.children().isEmpty()) {
       return new Writes.Decision.Answer(Edits.unknown(namespace, item).why());
+    }
+    Writes.Decision unmet =
+        Preconditions.check(precondition, "item '" + item + "'", Configs.find(state, namespace, item));
+    if (unmet != null) {
+      return unmet;
     }
     return new Writes.Decision.Submit(
         Releases.endsInDeletion(history)

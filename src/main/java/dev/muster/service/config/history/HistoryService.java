@@ -151,12 +151,12 @@ public class HistoryService {
   }
 
   /** Permanently deletes all releases of an item except the current one. */
-  public Uni<Versioned<Deleted>> purge(Call call, ItemKey key) {
+  public Uni<Versioned<Deleted>> purge(Call call, ItemKey key, Precondition precondition) {
     return call.perform(Action.HISTORY_PURGE, key.address())
         .run(
             () ->
                 Uni.createFrom()
-                    .completionStage(Histories.purge(ledger, key.namespace(), key.name()))
+                    .completionStage(Histories.purge(ledger, key.namespace(), key.name(), precondition))
                     .map(outcome -> Outcomes.deleted(outcome, key.name())));
   }
 

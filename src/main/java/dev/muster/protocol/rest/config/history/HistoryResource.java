@@ -91,7 +91,8 @@ public class HistoryResource {
       operationId = "purgeHistory",
       summary = "Permanently delete an item's earlier releases, or a deleted item's history")
   @Performs(Action.HISTORY_PURGE)
+  @Accepts({ApiHeader.IF_MATCH, ApiHeader.IF_ABSENT})
   public Uni<Versioned<Deleted>> purge(@BeanParam ItemPath path, @BeanParam Attribution by) {
-    return history.purge(by.call(), path.key());
+    return history.purge(by.call(), path.key(), precondition());
   }
 }

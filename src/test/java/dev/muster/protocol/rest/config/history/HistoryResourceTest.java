@@ -61,6 +61,9 @@ class HistoryResourceTest {
       publish(namespace, item, "one", "", "").statusCode(201);
       publish(namespace, item, "two", "", "").statusCode(200);
     }
+    given().header("If-Match", "\"1\"").delete(history(namespace, "a")).then().statusCode(412);
+    given().header("If-None-Match", "*").delete(history(namespace, "a")).then().statusCode(412);
+    given().get(history(namespace, "a")).then().body("releases.release", contains(2, 1));
     for (int i = 0; i < 2; i++) {
       given().delete(history(namespace, "a")).then().statusCode(200).body("name", equalTo("a"));
     }
