@@ -1,5 +1,7 @@
 package dev.muster.boot;
 
+import dev.muster.core.Command;
+import dev.muster.core.Feature;
 import dev.muster.ledger.LocalLedger;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.inject.Alternative;
@@ -26,7 +28,11 @@ public class TestLedger {
               thread.setDaemon(true);
               return thread;
             });
-    return new LocalLedger(System::currentTimeMillis, executor);
+    var ledger = new LocalLedger(System::currentTimeMillis, executor);
+    for (Feature feature : Feature.values()) {
+      ledger.submitElsewhere(new Command.EnableFeature(feature));
+    }
+    return ledger;
   }
 
   void close(@Disposes LocalLedger ledger) {

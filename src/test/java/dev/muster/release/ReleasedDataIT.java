@@ -48,6 +48,8 @@ class ReleasedDataIT {
           expected.properties().stream()
               // This message is computed, not stored, and its wording may change.
               .filter(value -> !value.getKey().endsWith(" /why"))
+              // The upgrade enables further features.
+              .filter(value -> !value.getKey().equals("/cluster/settings /features length"))
               .map(
                   value ->
                       () ->

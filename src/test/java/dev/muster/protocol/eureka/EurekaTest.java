@@ -3,14 +3,10 @@ package dev.muster.protocol.eureka;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Command;
-import dev.muster.core.Feature;
-import dev.muster.ledger.Ledger;
 import dev.muster.protocol.rest.Http;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import io.vertx.core.json.Json;
-import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,8 +20,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @QuarkusTest
 class EurekaTest {
   private static final String XML = "application/xml";
-
-  @Inject Ledger ledger;
 
   private EurekaApi eureka;
 
@@ -105,7 +99,6 @@ class EurekaTest {
   @ParameterizedTest
   @ValueSource(ints = {0, -1, 70_000})
   void admitsWhatEurekaAdmits(int port) {
-    ledger.submit(new Command.EnableFeature(Feature.EXTENDED_CATALOG)).join();
     Map<String, String> metadata =
         new TreeMap<>(Map.of("long", "x".repeat(2_048), "version", "a\nb"));
     IntStream.range(0, 70).forEach(i -> metadata.put("k" + i, "v"));

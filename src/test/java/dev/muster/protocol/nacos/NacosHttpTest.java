@@ -5,9 +5,6 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.core.Command;
-import dev.muster.core.Feature;
-import dev.muster.ledger.Ledger;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.config.ContentHashService;
 import dev.muster.service.watch.WaitingCalls;
@@ -33,7 +30,6 @@ class NacosHttpTest {
   private static final String CART = "serviceName=cart&ip=127.0.0.1&port=80";
 
   @Inject WaitingCalls waiting;
-  @Inject Ledger ledger;
 
   private String namespace;
 
@@ -217,7 +213,6 @@ class NacosHttpTest {
 
   @Test
   void admitsWhatNacosAdmits() {
-    ledger.submit(new Command.EnableFeature(Feature.EXTENDED_CATALOG)).join();
     String service = "_providers:a.B:*:x/y," + "z".repeat(400);
     String methods = "method,".repeat(2_000);
     ok(

@@ -19,7 +19,7 @@ class EndpointsTest {
         "POST     | /api/v1/namespaces/x                          | DELETE, GET, HEAD, OPTIONS, PUT",
         "POST     | /api/v1/namespaces/x/configs/a                | DELETE, GET, HEAD, OPTIONS, PATCH, PUT",
         "INVENTED | /api/v1/namespaces/x/configs/a/b.yaml         | DELETE, GET, HEAD, OPTIONS, PATCH, PUT",
-        "PUT      | /api/v1/namespaces/x/history/a/b              | GET, HEAD, OPTIONS, POST",
+        "PUT      | /api/v1/namespaces/x/history/a/b              | DELETE, GET, HEAD, OPTIONS, POST",
         "PUT      | /api/v1/namespaces/x/import                   | OPTIONS, POST",
         "PATCH    | /api/v1/tree/a/b                              | DELETE, GET, HEAD, OPTIONS, PUT",
         "PATCH    | /api/v1/tree                                  | DELETE, GET, HEAD, OPTIONS, PUT",

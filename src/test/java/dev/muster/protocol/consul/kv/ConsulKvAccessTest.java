@@ -7,9 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.audit.DenialBudget;
 import dev.muster.audit.Journal;
-import dev.muster.core.Command;
-import dev.muster.core.Feature;
-import dev.muster.ledger.Ledger;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
 import io.quarkus.test.junit.QuarkusTest;
@@ -35,7 +32,6 @@ class ConsulKvAccessTest {
   Path data;
 
   @Inject Journal journal;
-  @Inject Ledger ledger;
 
   private ConsulApi admin;
 
@@ -105,7 +101,6 @@ class ConsulKvAccessTest {
 
   @Test
   void aTokenForOneServiceManagesOnlyThatServicesChecks() {
-    ledger.submit(new Command.EnableFeature(Feature.EXTENDED_CATALOG)).join();
     admin.put("agent/check/register", "{'Name':'disk','TTL':'5m'}");
     ConsulApi web = client("'register'", "services/web");
 

@@ -9,7 +9,6 @@ import com.sun.net.httpserver.HttpServer;
 import dev.muster.core.Bytes;
 import dev.muster.core.Change;
 import dev.muster.core.Command;
-import dev.muster.core.Feature;
 import dev.muster.core.Reply;
 import dev.muster.discovery.AgentOptions;
 import dev.muster.duty.Tenure;
@@ -48,7 +47,6 @@ class ConsulNodeTest {
 
   @BeforeEach
   void createNamespace() {
-    ledger.submit(new Command.EnableFeature(Feature.EXTENDED_CATALOG)).join();
     api = ConsulApi.inNewNamespace();
   }
 

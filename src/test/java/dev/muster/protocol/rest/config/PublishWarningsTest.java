@@ -6,14 +6,10 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
 
-import dev.muster.core.Command;
-import dev.muster.core.Feature;
-import dev.muster.ledger.LocalLedger;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.config.effective.EffectiveRequests;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
-import jakarta.inject.Inject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -102,7 +98,6 @@ class PublishWarningsTest extends EffectiveRequests {
 
   @Test
   void theLastDefinitionOfARepeatedPropertyWinsWithAWarning() {
-    ledger.submit(new Command.EnableFeature(Feature.EXTENDED_CATALOG)).join();
     String content = "pool=1\ntimeout=5\npool=3\n";
     String warning = "shop.properties, line 3: Key 'pool' overrides its definition on line 1.";
     warns(send("PUT", "configs/shop.properties", content).statusCode(201), warning);

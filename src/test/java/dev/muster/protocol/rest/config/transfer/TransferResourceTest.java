@@ -12,14 +12,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.transfer.TransferLimits;
 import dev.muster.config.transfer.Zips;
-import dev.muster.core.Command;
-import dev.muster.core.Feature;
-import dev.muster.ledger.LocalLedger;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.RequestLimits;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
-import jakarta.inject.Inject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
@@ -27,7 +23,6 @@ import org.junit.jupiter.api.Test;
 
 @QuarkusTest
 class TransferResourceTest {
-  @Inject LocalLedger ledger;
 
   private static String url(String namespace, String what) {
     return Http.API + "/namespaces/" + namespace + "/" + what;
@@ -233,7 +228,6 @@ class TransferResourceTest {
 
   @Test
   void importsARepeatedPropertyWithAWarning() {
-    ledger.submit(new Command.EnableFeature(Feature.EXTENDED_CATALOG)).join();
     String namespace = Http.namespace();
     for (String query : new String[] {"?dryRun=true", ""}) {
       take(namespace, query, Zips.of("shop.properties", "pool=1\npool=3"))
