@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Compares the packaged OpenAPI document with that of the last release. */
 class ReleasedApiIT {
   /** Changes that look breaking but reject no request that the release accepted. */
-  private static final Set<String> REVIEWED = Set.of(
+  private static final Set<String> REVIEWED =
+      Set.of(
           // The new patterns accept longer names.
           "bulkInstances body register[] service: pattern changed",
           "bulkInstances body register[] id: pattern changed",

@@ -1,12 +1,11 @@
 package dev.muster.config.history;
 
-import dev.muster.config.item.Configs;
-import dev.muster.ledger.Precondition;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
 import dev.muster.config.Writes;
 import dev.muster.config.history.Releases.Release;
+import dev.muster.config.item.Configs;
 import dev.muster.config.item.Edits;
 import dev.muster.config.item.Preconditions;
 import dev.muster.core.Command;
@@ -15,6 +14,7 @@ import dev.muster.core.Node;
 import dev.muster.core.Path;
 import dev.muster.core.State;
 import dev.muster.ledger.Ledger;
+import dev.muster.ledger.Precondition;
 import dev.muster.namespace.NamespaceNodes;
 import dev.muster.namespace.Segments;
 import java.util.ArrayList;
@@ -81,11 +81,13 @@ public final class Histories {
   }
 
   /** Deletes an item's superseded releases, or the whole history of a deleted item. */
-  public static CompletableFuture<Outcome> purge(Ledger ledger, String namespace, String item, Precondition precondition) {
+  public static CompletableFuture<Outcome> purge(
+      Ledger ledger, String namespace, String item, Precondition precondition) {
     return Writes.run(ledger, state -> purge(state, namespace, item, precondition));
   }
 
-  private static Writes.Decision purge(State state, String namespace, String item, Precondition precondition) {
+  private static Writes.Decision purge(
+      State state, String namespace, String item, Precondition precondition) {
     if (!NamespaceNodes.exists(state, namespace)) {
       return Namespaces.unknown(namespace);
     }
@@ -95,7 +97,8 @@ public final class Histories {
       return new Writes.Decision.Answer(Edits.unknown(namespace, item).why());
     }
     Writes.Decision unmet =
-        Preconditions.check(precondition, "item '" + item + "'", Configs.find(state, namespace, item));
+        Preconditions.check(
+            precondition, "item '" + item + "'", Configs.find(state, namespace, item));
     if (unmet != null) {
       return unmet;
     }

@@ -43,7 +43,8 @@ public final class NacosReader {
   private Plan plan(Muster muster) {
     Set<String> configs =
         list(
- old,           "/v1/cs/configs?search=accurate&dataId=&group=&tenant=%s",
+            old,
+            "/v1/cs/configs?search=accurate&dataId=&group=&tenant=%s",
             "/totalCount",
             "/pageItems",
             each -> each.path("group").asText() + "/" + each.path("dataId").asText());
@@ -91,7 +92,8 @@ public final class NacosReader {
       Server server, String path, String total, String elements, Function<JsonNode, String> name) {
     Set<String> names = new TreeSet<>();
     for (int page = 1; ; page++) {
-      Response response = server.get(path + "&pageNo=%s&pageSize=%s", tenant(server), page, PAGE_SIZE);
+      Response response =
+          server.get(path + "&pageNo=%s&pageSize=%s", tenant(server), page, PAGE_SIZE);
       int before = names.size();
       response.json("").at(elements).forEach(each -> names.add(name.apply(each)));
       if (names.size() >= response.json(total).asInt()) {

@@ -156,7 +156,8 @@ public class HistoryService {
         .run(
             () ->
                 Uni.createFrom()
-                    .completionStage(Histories.purge(ledger, key.namespace(), key.name(), precondition))
+                    .completionStage(
+                        Histories.purge(ledger, key.namespace(), key.name(), precondition))
                     .map(outcome -> Outcomes.deleted(outcome, key.name())));
   }
 
