@@ -2725,6 +2725,8 @@ export interface components {
             bodyContains?: string;
             /** @description For example `200-299,304` */
             expectedStatus?: string;
+            /** @description Follows redirects that keep the scheme, host and port */
+            followRedirects?: boolean;
             headers?: {
                 [key: string]: string;
             };
@@ -8362,7 +8364,12 @@ export interface operations {
                 /** @description The reason for the change, recorded in the history */
                 message?: string;
             };
-            header?: never;
+            header?: {
+                /** @description `"17"` requires revision 17; `*` requires that the resource exists */
+                "If-Match"?: components["parameters"]["IF_MATCH"];
+                /** @description `*` requires that the resource does not exist */
+                "If-None-Match"?: components["parameters"]["IF_ABSENT"];
+            };
             path: {
                 /** @description A hierarchical name. Slashes may be encoded as %2F */
                 item: string;
@@ -8388,6 +8395,7 @@ export interface operations {
             403: components["responses"]["Status403"];
             404: components["responses"]["Status404"];
             409: components["responses"]["Status409"];
+            412: components["responses"]["Status412"];
             429: components["responses"]["Status429"];
             500: components["responses"]["Status500"];
             503: components["responses"]["Status503"];
