@@ -330,8 +330,25 @@ class OverloadIT {
   private Socket flood(int connections, IntFunction<String> request) throws IOException {
     for (int i = 1; i < connections; i++) {
       send(request.apply(i));
+      if (i % 100 == 0 || i == connections - 1) {
+        awaitEventLoops();
+      }
     }
     return send(request.apply(0));
+  }
+
+  /**
+   * Waits until the node has taken the earlier connections, which it deals to its event loops in
+   * turn. A backlog on one loop could otherwise displace a later connection from the reserve.
+   */
+  private void awaitEventLoops() throws IOException {
+    for (int i = 0; i < 2 * Runtime.getRuntime().availableProcessors(); i++) {
+      try (Socket socket = send("GET /api/v1/ping HTTP/1.1\r\nHost: localhost\r\n\r\n")) {
+        var unused = socket.getInputStream().read();
+      } catch (SocketException rejected) {
+        // That shows as well that the loop has caught up.
+      }
+    }
   }
 
   private Socket send(String request) throws IOException {
