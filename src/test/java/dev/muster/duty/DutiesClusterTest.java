@@ -155,7 +155,7 @@ class DutiesClusterTest {
   }
 
   private void startThree(java.nio.file.Path folder) throws Exception {
-    LoopbackMembers.start(LoopbackMembers.three(folder).values(), this::start);
+    LoopbackMembers.found(LoopbackMembers.three(folder).values(), this::start);
     Await.until(
         "a leader is known to all",
         () ->

@@ -3,6 +3,7 @@ package dev.muster.raft;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.cluster.Ports;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -14,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jgroups.protocols.raft.Abstention;
 
 /** Members of clusters within this process, with real logs and sockets. */
 public final class LoopbackMembers {
@@ -52,6 +54,17 @@ public final class LoopbackMembers {
                             () -> start.accept(config), task -> new Thread(task).start()))
                 .toArray(CompletableFuture<?>[]::new))
         .join();
+  }
+
+  /** Starts a new cluster and waits for the end of its first start, which needs every member. */
+  public static void found(Collection<RaftConfig> configs, Consumer<RaftConfig> start)
+      throws Exception {
+    start(configs, start);
+    Await.until(
+        "every member votes",
+        () ->
+            configs.stream()
+                .noneMatch(each -> Files.exists(each.directory().resolve(Abstention.MARKER))));
   }
 
   /** Whoever leads, once somebody does. */

@@ -46,7 +46,7 @@ class PartitionedRenewalsTest {
   @ParameterizedTest(name = "leader: {0}")
   @ValueSource(booleans = {false, true})
   void theSessionOutlivesEveryAcknowledgedRenewal(boolean onLeader) throws Exception {
-    LoopbackMembers.start(LoopbackMembers.three(directory).values(), this::start);
+    LoopbackMembers.found(LoopbackMembers.three(directory).values(), this::start);
     Await.until("a leader", () -> members.stream().anyMatch(m -> m.ledger.status().isLeader()));
     Member isolated =
         members.stream().filter(m -> m.ledger.status().isLeader() == onLeader).findFirst().get();

@@ -310,7 +310,7 @@ class RaftLedgerTest {
 
   private Map<String, RaftConfig> startThree() throws Exception {
     Map<String, RaftConfig> configs = LoopbackMembers.three(directory);
-    LoopbackMembers.start(configs.values(), this::start);
+    LoopbackMembers.found(configs.values(), this::start);
     await(
         "a leader known to all",
         () -> nodes.values().stream().allMatch(node -> node.status().leader() != null));

@@ -141,7 +141,7 @@ class RealClusterTest {
   }
 
   private void startThree() throws Exception {
-    LoopbackMembers.start(LoopbackMembers.three(directory).values(), this::start);
+    LoopbackMembers.found(LoopbackMembers.three(directory).values(), this::start);
     Await.until(
         "a leader is known to all, and all to each other",
         () ->

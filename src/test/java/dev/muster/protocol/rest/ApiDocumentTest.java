@@ -225,6 +225,7 @@ class ApiDocumentTest {
                     "putService",
                     "putCounter",
                     "rollBackConfig",
+                    "purgeHistory",
                     "writeNode"),
             "IF_MATCH",
                 Set.of(
@@ -247,6 +248,7 @@ class ApiDocumentTest {
                     "changeRollout",
                     "dropRollout",
                     "rollBackConfig",
+                    "purgeHistory",
                     "importConfigs",
                     "restoreNamespace",
                     "copyConfigs",

@@ -434,7 +434,9 @@ class CuratorDiscoveryTest {
       provider.start();
       assertNotNull(provider.getInstance());
       setWeightRule(0);
-      assertFalse(curators.queryForInstance("payment", "p1").isEnabled());
+      // The write came from outside this session, so a read may not show it yet.
+      Await.until(
+          "queries see the rule", () -> !curators.queryForInstance("payment", "p1").isEnabled());
       Await.until("a new rule disables it", () -> provider.getInstance() == null);
       setWeightRule(5);
       Await.until("a changed rule enables it", () -> provider.getInstance() != null);
