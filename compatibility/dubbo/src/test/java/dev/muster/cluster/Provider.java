@@ -12,8 +12,8 @@ import org.apache.dubbo.config.bootstrap.DubboBootstrap;
 final class Provider {
   private static final int SESSION_MILLIS = 10_000;
 
-  /** Parameters are in the name of a node, and so are the methods, of which others have many. */
-  private static final String LONG_TEXT = "findOrdersOfCustomer,".repeat(100);
+  /** With the methods, this makes the name of a ZooKeeper node about 3.5 KiB long. */
+  private static final String LONG_TEXT = "findOrdersOfCustomer,".repeat(70);
 
   private Provider() {}
 
