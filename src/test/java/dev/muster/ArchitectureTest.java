@@ -9,7 +9,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -21,13 +20,13 @@ import dev.muster.access.Authority;
 import dev.muster.access.RateLimiter;
 import dev.muster.audit.Journal;
 import dev.muster.config.secret.Secrets;
-import dev.muster.core.Node;
-import dev.muster.core.State;
-import dev.muster.core.Tree;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.RetryLoop;
-import dev.muster.ledger.Steps;
 import dev.muster.service.discovery.PublicCatalog;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.core.Tree;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.RetryLoop;
+import dev.muster.store.replicated.Steps;
 import java.util.Arrays;
 import java.util.Date;
 import java.util.HashMap;
@@ -38,67 +37,69 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Enforces the direction of dependencies. */
 class ArchitectureTest {
-  /** Each package, followed by the others that it may use. */
-  private static final Map<String, Set<String>> ARROWS =
+  /** Each package, followed by the others that it may use. Every package may use {@code error}. */
+  private static final Map<String, Set<String>> DEPENDENCIES =
       """
-      core
-      memory
-      selector
-      codec core
-      namespace core
-      format memory
-      watch core memory
-      ledger core watch
-      raft codec core ledger memory watch
-      duty core ledger watch
-      session core duty ledger
-      audit core duty ledger
-      subscriber core ledger memory
-      tree core ledger
-      access audit core ledger memory namespace
-      config audit core duty format ledger memory namespace selector watch
-      coordination core duty ledger namespace session watch
-      discovery core duty ledger namespace selector session watch
-      backup codec config core namespace raft
-      probe core discovery
-      observe core discovery ledger
-      service access audit backup codec config coordination core discovery duty format ledger \
-      memory namespace selector session subscriber tree watch
-      protocol access audit backup codec config coordination core discovery format ledger memory \
-      namespace selector service session subscriber tree watch
-      migration backup core service
-      cli backup core migration
-      boot access audit backup cli codec config coordination core discovery duty ledger memory \
-      observe probe protocol raft service session subscriber tree
+      error
+      store.core
+      store.memory
+      store.codec store.core
+      store.namespace store.core
+      store.watch store.core store.memory
+      store.replicated store.core store.watch
+      store.raft store.codec store.core store.memory store.replicated store.watch
+      store.leader store.core store.replicated store.watch
+      store.session store.core store.leader store.replicated
+      store.tree store.core store.replicated
+      format store.memory
+      audit store.core store.leader store.replicated
+      subscription store.core store.memory store.replicated
+      access audit store.core store.memory store.namespace store.replicated
+      config audit format store.core store.leader store.memory store.namespace store.replicated \
+      store.watch
+      coordination store.core store.leader store.namespace store.replicated store.session \
+      store.watch
+      discovery format.selector store.core store.leader store.namespace store.replicated \
+      store.session store.watch
+      backup config store.codec store.core store.namespace store.raft
+      service access audit backup config coordination discovery format subscription store.codec \
+      store.core store.leader store.memory store.namespace store.replicated store.session \
+      store.tree store.watch
+      protocol access audit backup config coordination discovery format service subscription \
+      store.codec store.core store.memory store.namespace store.replicated store.session \
+      store.tree store.watch
+      migration backup service store.core
+      cli backup migration store.core
+      boot access audit backup cli config coordination discovery protocol service store subscription
       """
           .lines()
           .map(line -> List.of(line.split(" ")))
           .collect(Collectors.toMap(names -> names.get(0), Set::copyOf));
 
-  /** What this build compiled, tests and libraries left out. */
+  /** The server's classes, without tests and libraries. */
   private static final JavaClasses MAIN =
       new ClassFileImporter()
           .importUrl(State.class.getProtectionDomain().getCodeSource().getLocation());
 
   static Stream<String> packages() {
-    return ARROWS.keySet().stream().sorted();
+    return DEPENDENCIES.keySet().stream().sorted();
   }
 
   @ParameterizedTest
   @MethodSource("packages")
-  void importsOnlyWhatItMay(String name) {
+  void usesOnlyAllowedPackages(String name) {
     String[] allowed =
-        Stream.concat(Stream.of(name), ARROWS.get(name).stream())
+        Stream.concat(Stream.of("error"), DEPENDENCIES.get(name).stream())
             .map(ArchitectureTest::in)
             .toArray(String[]::new);
     noClasses()
@@ -111,25 +112,19 @@ class ArchitectureTest {
   }
 
   @Test
-  void everyPackageHasItsArrows() {
-    Set<String> unknown = new TreeSet<>();
-    MAIN.stream()
-        .map(type -> type.getPackageName())
-        .filter(name -> name.startsWith("dev.muster."))
-        .map(name -> name.substring("dev.muster.".length()).replaceAll("\\..*", ""))
-        .forEach(unknown::add);
-    unknown.removeAll(ARROWS.keySet());
-    assertEquals(Set.of(), unknown, "name what they may import in ARROWS");
+  void everyPackageDeclaresItsDependencies() {
+    classes()
+        .that()
+        .resideInAPackage("dev.muster.*..")
+        .should()
+        .resideInAnyPackage(packages().map(ArchitectureTest::in).toArray(String[]::new))
+        .check(MAIN);
   }
 
-  @Test
-  void noCycles() {
-    slices()
-        .matching("dev.muster.(*)..")
-        .should()
-        .beFreeOfCycles()
-        .allowEmptyShould(true)
-        .check(MAIN);
+  @ParameterizedTest
+  @ValueSource(strings = {"dev.muster.(*)..", "dev.muster.(**)"})
+  void packagesAndSubpackagesHaveNoCycles(String pattern) {
+    slices().matching(pattern).should().beFreeOfCycles().check(MAIN);
   }
 
   @Test
@@ -156,7 +151,7 @@ class ArchitectureTest {
                             State.class,
                             Tree.class,
                             Node.class,
-                            Ledger.class,
+                            ReplicatedStore.class,
                             Authority.class,
                             RateLimiter.class,
                             Journal.class,
@@ -181,7 +176,7 @@ class ArchitectureTest {
                             .map(JavaField::getRawType)
                             .anyMatch(
                                 field ->
-                                    field.isEquivalentTo(Ledger.class)
+                                    field.isEquivalentTo(ReplicatedStore.class)
                                         || field.isEquivalentTo(RetryLoop.class)
                                         || field.isEquivalentTo(Steps.class))))
         .check(MAIN);
@@ -222,35 +217,35 @@ class ArchitectureTest {
   void onlyRaftKnowsJGroups() {
     noClasses()
         .that()
-        .resideOutsideOfPackages(in("raft"), "org.jgroups.protocols.raft..")
+        .resideOutsideOfPackages(in("store.raft"), "org.jgroups.protocols.raft..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("org.jgroups..")
         .check(MAIN);
   }
 
-  /** Our parts that must sit in JGroups' package know of us only what they drive. */
+  /** These classes are in the library's package because they use its package-private members. */
   @Test
-  void thePartsInsideJGroupsKnowOnlyRaft() {
+  void libraryOverridesUseOnlyTheRaftPackage() {
     noClasses()
         .that()
         .resideInAPackage("org.jgroups..")
         .should()
         .dependOnClassesThat(
-            resideInAPackage("dev.muster..").and(not(resideInAPackage(in("raft")))))
+            resideInAPackage("dev.muster..").and(not(resideInAPackage(in("store.raft")))))
         .allowEmptyShould(true)
         .check(MAIN);
   }
 
   @Test
-  void coreIsJavaAndPersistentCollections() {
+  void coreUsesOnlyTheJdkAndPersistentCollections() {
     classes()
         .that()
-        .resideInAPackage(in("core"))
+        .resideInAPackage(in("store.core"))
         .should()
         .onlyDependOnClassesThat()
         .resideInAnyPackage(
-            in("core"),
+            in("store.core"),
             "java.lang..",
             "java.util",
             "java.util.function",
@@ -262,12 +257,12 @@ class ArchitectureTest {
         .check(MAIN);
   }
 
-  /** What two replicas, or two runs, would answer differently. */
+  /** Clocks, randomness, locales and unordered collections would make replicas diverge. */
   @Test
-  void coreHasNoClockNoChanceNoLocaleAndNoUnorderedCollection() {
+  void coreIsDeterministic() {
     noClasses()
         .that()
-        .resideInAPackage(in("core"))
+        .resideInAPackage(in("store.core"))
         .should()
         .callMethod(System.class, "currentTimeMillis")
         .orShould()
@@ -288,7 +283,7 @@ class ArchitectureTest {
         .callMethod(String.class, "toUpperCase")
         .orShould()
         .callMethodWhere(
-            // their order is another one in each process
+            // Their iteration order differs between processes.
             targetOwner(Set.class, Map.class).and(target(nameMatching("of|ofEntries|copyOf"))))
         .orShould()
         .dependOnClassesThat()

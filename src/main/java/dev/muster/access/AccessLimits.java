@@ -1,7 +1,7 @@
 package dev.muster.access;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Limits;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Limits;
 
 /** Every limit of tokens, users and roles. */
 public final class AccessLimits {

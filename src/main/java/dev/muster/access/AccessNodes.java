@@ -1,7 +1,7 @@
 package dev.muster.access;
 
-import dev.muster.core.Node;
-import dev.muster.core.Path;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;

@@ -1,7 +1,9 @@
 package dev.muster.access;
 
-import dev.muster.core.Limits;
-import dev.muster.core.PlainText;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.PlainText;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -31,8 +33,8 @@ public record Address(List<String> segments) {
   /**
    * Reads an address as users write it.
    *
-   * @throws AccessException if it is none
-   * @throws dev.muster.core.LimitExceededException if it is too long
+   * @throws MusterException if it is none
+   * @throws dev.muster.store.core.LimitExceededException if it is too long
    */
   public static Address parse(String text) {
     if (text.equals("/")) {
@@ -60,9 +62,9 @@ public record Address(List<String> segments) {
     return new Address(segments.subList(1, segments.size()));
   }
 
-  private static AccessException invalid(String text, String rule) {
-    return new AccessException(
-        AccessException.Reason.INVALID_ADDRESS,
+  private static MusterException invalid(String text, String rule) {
+    return new MusterException(
+        ErrorCode.INVALID_FIELD,
         "The resource address " + (text.isEmpty() ? "" : "'" + text + "' ") + rule + ".");
   }
 

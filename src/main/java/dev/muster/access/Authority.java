@@ -2,8 +2,8 @@ package dev.muster.access;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.muster.core.Node;
-import dev.muster.core.State;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;

@@ -1,5 +1,7 @@
 package dev.muster.access;
 
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -39,15 +41,14 @@ public final class ClientCertificate {
   /**
    * The names of whoever has it, the surest first.
    *
-   * @throws AccessException if they cannot be read
+   * @throws MusterException if they cannot be read
    */
   public static List<Holder> names(X509Certificate certificate) {
     try {
       return read(certificate);
     } catch (CertificateParsingException | InvalidNameException unreadable) {
-      throw new AccessException(
-          AccessException.Reason.INVALID_TOKEN,
-          "The names in the client certificate cannot be read.");
+      throw new MusterException(
+          ErrorCode.INVALID_TOKEN, "The names in the client certificate cannot be read.");
     }
   }
 

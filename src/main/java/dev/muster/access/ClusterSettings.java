@@ -2,17 +2,18 @@ package dev.muster.access;
 
 import dev.muster.audit.Act;
 import dev.muster.audit.AuditTrail;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.ledger.Precondition;
-import dev.muster.ledger.Step;
-import dev.muster.ledger.Steps;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.Step;
+import dev.muster.store.replicated.Steps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,8 +67,8 @@ public final class ClusterSettings {
   }
 
   /**
-   * Sets some of them; ends as {@link dev.muster.ledger.Ledger}'s futures do, or with {@link
-   * AccessException}.
+   * Sets some of them; ends as {@link dev.muster.store.replicated.Ledger}'s futures do, or with
+   * {@link MusterException}.
    *
    * @param act who does so, recorded with it
    */
@@ -94,7 +95,7 @@ public final class ClusterSettings {
           return new Step.Submit<>(
               new Command.Transact(
                   List.of(
-                      AccessException.demand(
+                      AccessErrors.demand(
                           precondition, "the cluster configuration", PATH, present)),
                   changes),
               done -> done.revision());

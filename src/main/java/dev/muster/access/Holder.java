@@ -1,7 +1,9 @@
 package dev.muster.access;
 
-import dev.muster.core.Limits;
-import dev.muster.core.PlainText;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.PlainText;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
@@ -50,8 +52,8 @@ public record Holder(Kind kind, String name) {
   /**
    * Reads a holder as users write it.
    *
-   * @throws AccessException if it is none
-   * @throws dev.muster.core.LimitExceededException if it is too long
+   * @throws MusterException if it is none
+   * @throws dev.muster.store.core.LimitExceededException if it is too long
    */
   public static Holder parse(String text) {
     Limits.atMost(
@@ -65,8 +67,8 @@ public record Holder(Kind kind, String name) {
             .findFirst();
     boolean isNobody = text.startsWith(Kind.ZOOKEEPER.prefix) && !text.equals("zookeeper:anyone");
     if (kind.isEmpty() || isNobody || PlainText.firstFault(text).isPresent()) {
-      throw new AccessException(
-          AccessException.Reason.INVALID_HOLDER,
+      throw new MusterException(
+          ErrorCode.INVALID_FIELD,
           "A role holder must be plain text in one of these forms: "
               + Arrays.stream(Kind.values())
                   .map(each -> each.example)

@@ -1,7 +1,7 @@
 package dev.muster.access;
 
-import dev.muster.core.Node;
-import dev.muster.core.State;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,6 +1,8 @@
 package dev.muster.access;
 
-import dev.muster.core.Limits;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Limits;
 import java.security.SecureRandom;
 import java.text.Normalizer;
 import java.util.List;
@@ -120,8 +122,8 @@ final class Passwords {
   /**
    * Refuses a password that would be guessed.
    *
-   * @throws AccessException if it is what guessing begins with
-   * @throws dev.muster.core.LimitExceededException if it is too short or too long
+   * @throws MusterException if it is what guessing begins with
+   * @throws dev.muster.store.core.LimitExceededException if it is too short or too long
    */
   static void check(String user, String password) {
     Limits.between(
@@ -135,8 +137,8 @@ final class Passwords {
       own = own.replace(guessed, "");
     }
     if (own.chars().distinct().count() < OWN_CHARACTERS_MIN) {
-      throw new AccessException(
-          AccessException.Reason.WEAK_PASSWORD,
+      throw new MusterException(
+          ErrorCode.WEAK_PASSWORD,
           "The password is too easy to guess. Use a passphrase of several unrelated words.");
     }
   }

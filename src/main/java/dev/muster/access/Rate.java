@@ -1,6 +1,6 @@
 package dev.muster.access;
 
-import dev.muster.core.Node;
+import dev.muster.store.core.Node;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,9 +2,9 @@ package dev.muster.access;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.muster.core.Node;
-import dev.muster.core.State;
-import dev.muster.memory.Heap;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.memory.Heap;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.ConsumptionProbe;
 import java.time.Duration;

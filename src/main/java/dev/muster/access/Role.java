@@ -1,8 +1,8 @@
 package dev.muster.access;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -2,16 +2,18 @@ package dev.muster.access;
 
 import dev.muster.audit.Act;
 import dev.muster.audit.AuditTrail;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.ledger.Precondition;
-import dev.muster.ledger.Step;
-import dev.muster.ledger.Steps;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.Step;
+import dev.muster.store.replicated.Steps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The roles that there are: {@link Role#BUILT_IN} and those of the cluster's own. Methods return at
- * once, from any thread; futures end as {@link dev.muster.ledger.Ledger}'s do, or with {@link
- * AccessException}.
+ * once, from any thread; futures end as {@link dev.muster.store.replicated.Ledger}'s do, or with
+ * {@link MusterException}.
  */
 public final class Roles {
   /** Where those of the cluster's own are. */
@@ -50,10 +52,10 @@ public final class Roles {
           Node all = state.tree().find(PATH);
           Node present = all == null ? null : all.child(role.name());
           Guard asSeen =
-              AccessException.demand(precondition, "the role '" + role.name() + "'", path, present);
+              AccessErrors.demand(precondition, "the role '" + role.name() + "'", path, present);
           if (present == null && all != null && all.children().size() >= AccessLimits.ROLES_MAX) {
-            throw new AccessException(
-                AccessException.Reason.TOO_MANY,
+            throw new MusterException(
+                ErrorCode.TOO_MANY_TOKENS,
                 "The limit of " + AccessLimits.ROLES_MAX + " roles has been reached.");
           }
           List<Change> changes = new ArrayList<>();
@@ -80,7 +82,7 @@ public final class Roles {
           Path path = PATH.child(name);
           List<Guard> guards = new ArrayList<>();
           guards.add(
-              AccessException.demand(
+              AccessErrors.demand(
                   precondition, "the role '" + name + "'", path, state.tree().find(path)));
           demandUnused(state, Tokens.PATH, "token", name, guards);
           demandUnused(state, Users.PATH, "user", name, guards);
@@ -93,13 +95,13 @@ public final class Roles {
 
   private static void demandOwn(String name) {
     if (Role.BUILT_IN.stream().anyMatch(role -> role.name().equals(name))) {
-      throw new AccessException(
-          AccessException.Reason.BUILT_IN,
+      throw new MusterException(
+          ErrorCode.BUILT_IN_ROLE,
           "Role '" + name + "' is built in and cannot be changed or deleted.");
     }
     if (!Role.isName(name)) {
-      throw new AccessException(
-          AccessException.Reason.INVALID_NAME, "A role name must be " + Role.NAME_RULE + ".");
+      throw new MusterException(
+          ErrorCode.INVALID_NAME, "A role name must be " + Role.NAME_RULE + ".");
     }
   }
 
@@ -116,8 +118,8 @@ public final class Roles {
         .forEach(
             (holder, node) -> {
               if (Token.roles(node).contains(name)) {
-                throw new AccessException(
-                    AccessException.Reason.ROLE_IN_USE,
+                throw new MusterException(
+                    ErrorCode.ROLE_IN_USE,
                     "Role '" + name + "' is still assigned to " + what + " '" + holder + "'.");
               }
             });
@@ -139,13 +141,12 @@ public final class Roles {
   /**
    * The role of this name.
    *
-   * @throws AccessException if there is none
+   * @throws MusterException if there is none
    */
   public static Role get(State state, String name) {
     Role role = find(state, name);
     if (role == null) {
-      throw new AccessException(
-          AccessException.Reason.UNKNOWN_ROLE, "Role '" + name + "' does not exist.");
+      throw new MusterException(ErrorCode.UNKNOWN_ROLE, "Role '" + name + "' does not exist.");
     }
     return role;
   }

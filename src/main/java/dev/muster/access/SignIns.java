@@ -2,17 +2,19 @@ package dev.muster.access;
 
 import dev.muster.audit.Act;
 import dev.muster.audit.AuditTrail;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Step;
-import dev.muster.ledger.Steps;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.Step;
+import dev.muster.store.replicated.Steps;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,14 +30,14 @@ import org.pcollections.TreePMap;
 
 /**
  * How users get in: by name and password, and from then on by a secret that is drawn for each
- * sign-in. Methods return at once, from any thread; futures end as {@link Ledger}'s do, or with
- * {@link AccessException} or {@link TooManySignInsException}.
+ * sign-in. Methods return at once, from any thread; futures end as {@link ReplicatedStore}'s do, or
+ * with {@link MusterException} or {@link TooManySignInsException}.
  */
 public final class SignIns {
   private static final String ENDS = "ends";
   static final String BROWSERS = "browsers";
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Steps steps;
   private final Passwords passwords;
   private final LongSupplier clock;
@@ -47,12 +49,12 @@ public final class SignIns {
   /**
    * @param clock the time in milliseconds since 1970
    */
-  public SignIns(Users users, Ledger ledger, Steps steps, LongSupplier clock) {
-    this.ledger = ledger;
+  public SignIns(Users users, ReplicatedStore store, Steps steps, LongSupplier clock) {
+    this.store = store;
     this.steps = steps;
     this.passwords = users.passwords;
     this.clock = clock;
-    this.uses = new Uses(ledger);
+    this.uses = new Uses(store);
     this.byUser = new SignInThrottle(AccessLimits.FAILURES_FREE_OF_USER, clock);
     this.byAddress = new SignInThrottle(AccessLimits.FAILURES_FREE_OF_ADDRESS, clock);
   }
@@ -90,7 +92,7 @@ public final class SignIns {
 
   /** Whether there is such a user, as this node knows it. */
   public boolean knows(String name) {
-    return Users.node(ledger.local(), name) != null;
+    return Users.node(store.local(), name) != null;
   }
 
   /** Lets a user in who knows the password. */
@@ -130,12 +132,12 @@ public final class SignIns {
   private CompletableFuture<String> prove(Attempt attempt) {
     Runnable forgive;
     try {
-      forgive = begin(attempt, Users.node(ledger.local(), attempt.name()));
+      forgive = begin(attempt, Users.node(store.local(), attempt.name()));
     } catch (TooManySignInsException waiting) {
       return CompletableFuture.failedFuture(waiting);
     }
-    return ledger
-        .fresh()
+    return store
+        .linearizable()
         .thenCompose(
             state -> {
               Node user = Users.node(state, attempt.name());
@@ -156,9 +158,9 @@ public final class SignIns {
         .thenApply(proven -> proven.orElseThrow(SignIns::wrong));
   }
 
-  private static AccessException wrong() {
-    return new AccessException(
-        AccessException.Reason.WRONG_PASSWORD,
+  private static MusterException wrong() {
+    return new MusterException(
+        ErrorCode.WRONG_PASSWORD,
         "The username or password is incorrect, or the user is disabled.");
   }
 
@@ -303,18 +305,17 @@ public final class SignIns {
   /**
    * Who shows this, as this node knows it.
    *
-   * @throws AccessException if it is nobody's, or nobody's any more
+   * @throws MusterException if it is nobody's, or nobody's any more
    */
   public Identity authenticate(String text) {
-    State state = ledger.local();
+    State state = store.local();
     Secret secret = Secret.parse(Secret.SIGN_IN, text);
     Node user = secret == null ? null : Users.node(state, secret.name());
     String digest = secret == null ? "" : secret.digest();
     Node signIn = user == null ? null : user.child(digest);
     long now = clock.getAsLong();
     if (secret == null || user == null || signIn == null || isOver(signIn, now)) {
-      throw new AccessException(
-          AccessException.Reason.INVALID_TOKEN, "Your session has ended. Sign in again.");
+      throw new MusterException(ErrorCode.INVALID_TOKEN, "Your session has ended. Sign in again.");
     }
     uses.note(Users.PATH.child(secret.name()).child(digest), signIn, now);
     return User.of(secret.name(), user).identity();
@@ -327,10 +328,10 @@ public final class SignIns {
   /** Ends a sign-in; nothing if it is none. */
   public CompletableFuture<Void> signOut(String text) {
     Secret secret = Secret.parse(Secret.SIGN_IN, text);
-    if (secret == null || ledger.local().tree().find(path(secret)) == null) {
+    if (secret == null || store.local().tree().find(path(secret)) == null) {
       return CompletableFuture.completedFuture(null);
     }
-    return ledger
+    return store
         .submit(new Command.Transact(List.of(), List.of(new Change.Delete(path(secret)))))
         .thenAccept(reply -> {});
   }

@@ -1,6 +1,6 @@
 package dev.muster.access;
 
-import dev.muster.core.Node;
+import dev.muster.store.core.Node;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

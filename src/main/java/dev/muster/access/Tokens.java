@@ -2,18 +2,20 @@ package dev.muster.access;
 
 import dev.muster.audit.Act;
 import dev.muster.audit.AuditTrail;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Life;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Step;
-import dev.muster.ledger.Steps;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.Step;
+import dev.muster.store.replicated.Steps;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +28,7 @@ import org.pcollections.TreePMap;
 
 /**
  * The tokens that programs and people show. Methods return at once, from any thread; futures end as
- * {@link Ledger}'s do, or with {@link AccessException}.
+ * {@link ReplicatedStore}'s do, or with {@link MusterException}.
  */
 public final class Tokens {
   /** What every token starts with. */
@@ -37,7 +39,7 @@ public final class Tokens {
 
   private static final String DIGEST = "sha256";
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Steps steps;
   private final LongSupplier clock;
   private final SecureRandom random = new SecureRandom();
@@ -47,11 +49,11 @@ public final class Tokens {
   /**
    * @param clock the time in milliseconds since 1970
    */
-  public Tokens(Ledger ledger, Steps steps, LongSupplier clock) {
-    this.ledger = ledger;
+  public Tokens(ReplicatedStore store, Steps steps, LongSupplier clock) {
+    this.store = store;
     this.steps = steps;
     this.clock = clock;
-    this.uses = new Uses(ledger);
+    this.uses = new Uses(store);
   }
 
   // ---- using
@@ -69,7 +71,7 @@ public final class Tokens {
   /**
    * Whose token this is, as this node knows it.
    *
-   * @throws AccessException if it is nobody's, or nobody's any more
+   * @throws MusterException if it is nobody's, or nobody's any more
    */
   public Token authenticate(String text) {
     Secret secret = Secret.parse(Secret.TOKEN, text);
@@ -77,7 +79,7 @@ public final class Tokens {
       throw invalid();
     }
     Path path = PATH.child(secret.name());
-    Node node = ledger.local().tree().find(path);
+    Node node = store.local().tree().find(path);
     if (node == null || !secret.isOf(node.attributes().getOrDefault(DIGEST, ""))) {
       throw invalid();
     }
@@ -87,13 +89,13 @@ public final class Tokens {
   /**
    * Returns a token for a caller that has already proved its right to it in another way.
    *
-   * @throws AccessException if the token does not exist or has expired
+   * @throws MusterException if the token does not exist or has expired
    */
   public Token assume(String name) {
-    Node node = ledger.local().tree().find(PATH.child(name));
+    Node node = store.local().tree().find(PATH.child(name));
     if (node == null) {
-      throw new AccessException(
-          AccessException.Reason.INVALID_TOKEN,
+      throw new MusterException(
+          ErrorCode.INVALID_TOKEN,
           "These credentials need the token '" + name + "', which does not exist.");
     }
     return use(name, node);
@@ -103,16 +105,16 @@ public final class Tokens {
     Token token = Token.of(name, node);
     long now = clock.getAsLong();
     if (token.isExpired(now)) {
-      throw new AccessException(
-          AccessException.Reason.INVALID_TOKEN, "The token '" + token.name() + "' has expired.");
+      throw new MusterException(
+          ErrorCode.INVALID_TOKEN, "The token '" + token.name() + "' has expired.");
     }
     uses.note(PATH.child(name), node, now);
     return token;
   }
 
-  private static AccessException invalid() {
-    return new AccessException(
-        AccessException.Reason.INVALID_TOKEN,
+  private static MusterException invalid() {
+    return new MusterException(
+        ErrorCode.INVALID_TOKEN,
         "The token is not valid for this cluster. It may have been deleted.");
   }
 
@@ -126,12 +128,12 @@ public final class Tokens {
    */
   public record Wish(String name, List<String> roles, @Nullable Long seconds) {
     /**
-     * @throws AccessException if the name is none
+     * @throws MusterException if the name is none
      */
     public Wish {
       if (!Role.isName(name)) {
-        throw new AccessException(
-            AccessException.Reason.INVALID_NAME, "A token name must be " + Role.NAME_RULE + ".");
+        throw new MusterException(
+            ErrorCode.INVALID_NAME, "A token name must be " + Role.NAME_RULE + ".");
       }
       roles = roles.stream().distinct().toList();
       Limits.atMost("access.roles", roles.size(), AccessLimits.ROLES_OF_ONE_MAX, "roles");
@@ -177,14 +179,14 @@ public final class Tokens {
     long now = clock.getAsLong();
     if (all != null) {
       if (all.child(wish.name()) != null) {
-        throw new AccessException(
-            AccessException.Reason.ALREADY_EXISTS,
+        throw new MusterException(
+            ErrorCode.ALREADY_EXISTS,
             "Token '" + wish.name() + "' already exists. Delete it first or choose another name.");
       }
       int gone = forgetExpired(all, now, changes);
       if (all.children().size() - gone >= AccessLimits.TOKENS_MAX) {
-        throw new AccessException(
-            AccessException.Reason.TOO_MANY,
+        throw new MusterException(
+            ErrorCode.TOO_MANY_TOKENS,
             "The limit of " + AccessLimits.TOKENS_MAX + " tokens has been reached.");
       }
     }
@@ -280,13 +282,12 @@ public final class Tokens {
   /**
    * What is known of a token.
    *
-   * @throws AccessException if there is none of this name
+   * @throws MusterException if there is none of this name
    */
   public static Token find(State state, String name) {
     Node node = Role.isName(name) ? state.tree().find(PATH.child(name)) : null;
     if (node == null) {
-      throw new AccessException(
-          AccessException.Reason.UNKNOWN_TOKEN, "Token '" + name + "' does not exist.");
+      throw new MusterException(ErrorCode.UNKNOWN_TOKEN, "Token '" + name + "' does not exist.");
     }
     return Token.of(name, node);
   }

@@ -1,18 +1,21 @@
 package dev.muster.access;
 
-/** Whoever wants to sign in has to wait: too many tries have failed, or are under way. */
-public final class TooManySignInsException extends RuntimeException {
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+
+/** Too many sign-in attempts have failed or are in progress. */
+public final class TooManySignInsException extends MusterException {
   private static final long serialVersionUID = 1L;
 
   private final long waitMillis;
 
   TooManySignInsException(String detail, long waitMillis) {
-    super(detail, null, false, false);
+    super(ErrorCode.TOO_MANY_SIGN_INS, detail);
+    header("Retry-After", Long.toString((waitMillis + 999) / 1_000));
     this.waitMillis = waitMillis;
   }
 
-  /** After how long it is worth another try. */
-  public long waitMillis() {
+  long waitMillis() {
     return waitMillis;
   }
 }

@@ -1,6 +1,6 @@
 package dev.muster.access;
 
-import dev.muster.namespace.Segments;
+import dev.muster.store.namespace.Segments;
 import java.util.ArrayList;
 import java.util.List;
 

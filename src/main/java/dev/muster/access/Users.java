@@ -2,19 +2,21 @@ package dev.muster.access;
 
 import dev.muster.audit.Act;
 import dev.muster.audit.AuditTrail;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Life;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Precondition;
-import dev.muster.ledger.Step;
-import dev.muster.ledger.Steps;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.Step;
+import dev.muster.store.replicated.Steps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +28,8 @@ import org.pcollections.TreePMap;
 
 /**
  * The people who sign in with a password, as administrators see to them; how they get in is {@link
- * SignIns}' part. Methods return at once, from any thread; futures end as {@link Ledger}'s do, or
- * with {@link AccessException} or {@link TooManySignInsException}.
+ * SignIns}' part. Methods return at once, from any thread; futures end as {@link ReplicatedStore}'s
+ * do, or with {@link MusterException} or {@link TooManySignInsException}.
  */
 public final class Users {
   /** Where they are. Below each are their sign-ins. */
@@ -35,12 +37,12 @@ public final class Users {
 
   static final String PASSWORD = "password";
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Steps steps;
   final Passwords passwords = new Passwords();
 
-  public Users(Ledger ledger, Steps steps) {
-    this.ledger = ledger;
+  public Users(ReplicatedStore store, Steps steps) {
+    this.store = store;
     this.steps = steps;
   }
 
@@ -61,12 +63,12 @@ public final class Users {
       @Nullable String password,
       boolean draws) {
     /**
-     * @throws AccessException if the name is none, or the password would be guessed
+     * @throws MusterException if the name is none, or the password would be guessed
      */
     public Wish {
       if (!Role.isName(name)) {
-        throw new AccessException(
-            AccessException.Reason.INVALID_NAME, "A username must be " + Role.NAME_RULE + ".");
+        throw new MusterException(
+            ErrorCode.INVALID_NAME, "A username must be " + Role.NAME_RULE + ".");
       }
       roles = roles.stream().distinct().toList();
       Limits.atMost("access.roles", roles.size(), AccessLimits.ROLES_OF_ONE_MAX, "roles");
@@ -103,8 +105,8 @@ public final class Users {
    */
   public CompletableFuture<Written> put(
       Wish wish, Precondition precondition, Function<Boolean, Act> act) {
-    return ledger
-        .fresh()
+    return store
+        .linearizable()
         .thenCompose(
             fresh -> {
               boolean draws = wish.draws() || node(fresh, wish.name()) == null;
@@ -130,13 +132,13 @@ public final class Users {
           Path path = PATH.child(wish.name());
           Node present = node(state, wish.name());
           Guard asSeen =
-              AccessException.demand(precondition, "the user '" + wish.name() + "'", path, present);
+              AccessErrors.demand(precondition, "the user '" + wish.name() + "'", path, present);
           if (present == null && hash == null) {
             throw unknown(wish.name()); // any more
           }
           if (present != null && drawn != null && !wish.draws()) {
-            throw new AccessException(
-                AccessException.Reason.ALREADY_EXISTS,
+            throw new MusterException(
+                ErrorCode.ALREADY_EXISTS,
                 "User '" + wish.name() + "' was just created by another request.");
           }
           List<Guard> guards = new ArrayList<>(List.of(asSeen));
@@ -177,8 +179,8 @@ public final class Users {
   private static void demandRoom(State state) {
     Node all = state.tree().find(PATH);
     if (all != null && all.children().size() >= AccessLimits.USERS_MAX) {
-      throw new AccessException(
-          AccessException.Reason.TOO_MANY,
+      throw new MusterException(
+          ErrorCode.TOO_MANY_TOKENS,
           "The limit of " + AccessLimits.USERS_MAX + " users has been reached.");
     }
   }
@@ -198,8 +200,7 @@ public final class Users {
           find(state, name);
           Path path = PATH.child(name);
           Guard asSeen =
-              AccessException.demand(
-                  precondition, "the user '" + name + "'", path, node(state, name));
+              AccessErrors.demand(precondition, "the user '" + name + "'", path, node(state, name));
           List<Change> changes = new ArrayList<>();
           changes.add(new Change.DeleteSubtree(path));
           changes.addAll(AuditTrail.record(state, act));
@@ -217,7 +218,7 @@ public final class Users {
   /**
    * What is known of a user.
    *
-   * @throws AccessException if there is none of this name
+   * @throws MusterException if there is none of this name
    */
   public static User find(State state, String name) {
     Node node = node(state, name);
@@ -227,9 +228,8 @@ public final class Users {
     return User.of(name, node);
   }
 
-  private static AccessException unknown(String name) {
-    return new AccessException(
-        AccessException.Reason.UNKNOWN_USER, "User '" + name + "' does not exist.");
+  private static MusterException unknown(String name) {
+    return new MusterException(ErrorCode.UNKNOWN_USER, "User '" + name + "' does not exist.");
   }
 
   /** Some of the users, by name, after one; {@code ""} for the first ones. */

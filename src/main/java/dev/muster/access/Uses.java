@@ -2,26 +2,26 @@ package dev.muster.access;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.ledger.Ledger;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.util.List;
 
 /** Notes when something was last used; not each time, for every note is an entry of the log. */
 final class Uses {
   static final String LAST_USED = "last-used";
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
 
   /** When it was last tried to note a use. */
   private final Cache<Path, Long> noted =
       Caffeine.newBuilder().executor(Runnable::run).maximumSize(AccessLimits.TOKENS_MAX).build();
 
-  Uses(Ledger ledger) {
-    this.ledger = ledger;
+  Uses(ReplicatedStore store) {
+    this.store = store;
   }
 
   /** Once an hour; once a minute as long as it fails, which may be for long. */
@@ -37,7 +37,7 @@ final class Uses {
 
     noted.put(path, now);
     var unused =
-        ledger.submit(
+        store.submit(
             new Command.Transact(
                 List.of(new Guard.Created(path, node.stat().createdRevision())),
                 List.of(

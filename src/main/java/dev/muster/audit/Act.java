@@ -1,7 +1,9 @@
 package dev.muster.audit;
 
-import dev.muster.core.Limits;
-import dev.muster.core.PlainText;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.PlainText;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Map;
@@ -31,8 +33,8 @@ public record Act(
   private static final String MESSAGE = "message";
 
   /**
-   * @throws InvalidActException if who or why is not plain text; why may have several lines
-   * @throws dev.muster.core.LimitExceededException if it is too long
+   * @throws MusterException if who or why is not plain text; why may have several lines
+   * @throws dev.muster.store.core.LimitExceededException if it is too long
    */
   public Act {
     check("author", author, AUTHOR_BYTES_MAX);
@@ -47,7 +49,9 @@ public record Act(
       PlainText.firstFault(line)
           .ifPresent(
               fault -> {
-                throw new InvalidActException(what, PlainText.describe(line, fault));
+                throw new MusterException(
+                        ErrorCode.INVALID_PARAMETER, what + ": " + PlainText.describe(line, fault))
+                    .with("parameter", what);
               });
     }
   }

@@ -1,10 +1,10 @@
 package dev.muster.audit;
 
-import dev.muster.core.State;
-import dev.muster.ledger.AllNodes;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.PeerBytes;
-import dev.muster.ledger.Peers;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.AllNodes;
+import dev.muster.store.replicated.PeerBytes;
+import dev.muster.store.replicated.Peers;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -33,7 +33,7 @@ public final class AllJournals implements AutoCloseable {
   /** The same where it reads all that it has. */
   private static final long CHECK_MILLIS = 60_000;
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Peers peers;
   private final AllNodes nodes;
   private final Journal own;
@@ -42,10 +42,10 @@ public final class AllJournals implements AutoCloseable {
   /** Who looks for something does not wait for whoever checks all there is. */
   private final ScheduledExecutorService checks = Journal.thread("muster-audit-check");
 
-  public AllJournals(Ledger ledger, Peers peers, Journal own) {
-    this.ledger = ledger;
+  public AllJournals(ReplicatedStore store, Peers peers, Journal own) {
+    this.store = store;
     this.peers = peers;
-    this.nodes = new AllNodes(ledger, peers, Peers.Topic.AUDIT);
+    this.nodes = new AllNodes(store, peers, Peers.Topic.AUDIT);
     this.own = own;
   }
 
@@ -56,7 +56,7 @@ public final class AllJournals implements AutoCloseable {
 
   /** Has the cluster remember, from now on, where this node's journal ends. */
   public void start() {
-    HeadKeeper keeper = new HeadKeeper(ledger, peers.self(), own, checks);
+    HeadKeeper keeper = new HeadKeeper(store, peers.self(), own, checks);
     var unused =
         thread.scheduleWithFixedDelay(
             keeper::keep,
@@ -77,8 +77,8 @@ public final class AllJournals implements AutoCloseable {
     return wish.isPresent()
         ? CompletableFuture.supplyAsync(
             () -> reading(askedAt, ANSWER_MILLIS, () -> find(wish.get())), thread)
-        : ledger
-            .fresh()
+        : store
+            .linearizable()
             .thenApplyAsync(state -> reading(askedAt, CHECK_MILLIS, () -> check(state)), checks);
   }
 
@@ -112,7 +112,10 @@ public final class AllJournals implements AutoCloseable {
     return nodes.all();
   }
 
-  /** What one node has; {@link dev.muster.ledger.UnansweredException} if it does not answer. */
+  /**
+   * What one node has; {@link dev.muster.store.replicated.UnansweredException} if it does not
+   * answer.
+   */
   public CompletableFuture<Found> of(String node, Wish wish) {
     return peers
         .ask(node, Peers.Topic.AUDIT, question(wish), Duration.ofMillis(ANSWER_MILLIS))

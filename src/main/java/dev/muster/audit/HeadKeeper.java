@@ -1,7 +1,7 @@
 package dev.muster.audit;
 
-import dev.muster.core.Reply;
-import dev.muster.ledger.Ledger;
+import dev.muster.store.core.Reply;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import org.jboss.logging.Logger;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class HeadKeeper {
   private static final Logger LOG = Logger.getLogger(HeadKeeper.class);
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final String node;
   private final Journal journal;
 
@@ -21,8 +21,8 @@ final class HeadKeeper {
   /** What the cluster was told last; null if nothing since the start. */
   private volatile @Nullable Head told;
 
-  HeadKeeper(Ledger ledger, String node, Journal journal, Executor executor) {
-    this.ledger = ledger;
+  HeadKeeper(ReplicatedStore store, String node, Journal journal, Executor executor) {
+    this.store = store;
     this.node = node;
     this.journal = journal;
     this.executor = executor;
@@ -38,7 +38,8 @@ final class HeadKeeper {
       tell(head);
       return;
     }
-    var unused = ledger.fresh().thenAcceptAsync(state -> compare(Head.of(state, node)), executor);
+    var unused =
+        store.linearizable().thenAcceptAsync(state -> compare(Head.of(state, node)), executor);
   }
 
   /** If something is missing, the record that tells so is remembered in its place. */
@@ -55,7 +56,7 @@ final class HeadKeeper {
 
   private void tell(Head head) {
     var unused =
-        ledger
+        store
             .submit(head.remembered(node))
             .whenComplete(
                 (reply, failure) -> {

@@ -1,15 +1,15 @@
 package dev.muster.audit;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.duty.Duty;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.Ledger;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.leader.LeaderTask;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,7 +25,7 @@ import java.util.function.Function;
  * happens to a leader in between, the next one writes what is left. Both may have written the same
  * then; its revision tells so.
  */
-public final class Outbox implements Duty {
+public final class Outbox implements LeaderTask {
   /** Written and deleted together. */
   static final int ACTS_AT_ONCE_MAX = 100;
 
@@ -39,11 +39,11 @@ public final class Outbox implements Duty {
   private static final String PREFIX = "act-";
   private static final String OUTCOME = "outcome";
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Function<List<Attempt>, CompletableFuture<Void>> journal;
 
   /** Guarded by this, as all below: answers come on other threads. */
-  private Tenure tenure = new Tenure(0);
+  private LeaderTerm leaderTerm = new LeaderTerm(0);
 
   private long tenureMillis;
   private long nextMillis;
@@ -55,8 +55,8 @@ public final class Outbox implements Duty {
   /**
    * @param journal writes all of them or none; ends well when they outlive a power failure
    */
-  public Outbox(Ledger ledger, Function<List<Attempt>, CompletableFuture<Void>> journal) {
-    this.ledger = ledger;
+  public Outbox(ReplicatedStore store, Function<List<Attempt>, CompletableFuture<Void>> journal) {
+    this.store = store;
     this.journal = journal;
   }
 
@@ -88,8 +88,8 @@ public final class Outbox implements Duty {
   // ---- taking out
 
   @Override
-  public synchronized void begin(Tenure newTenure) {
-    tenure = newTenure;
+  public synchronized void begin(LeaderTerm newTenure) {
+    leaderTerm = newTenure;
     nextMillis = 0;
     retryMillis = RETRY_MILLIS;
     written = "";
@@ -101,12 +101,12 @@ public final class Outbox implements Duty {
   @Override
   public synchronized void tick(long newTenureMillis) {
     tenureMillis = newTenureMillis;
-    Node acts = ledger.local().tree().find(PATH);
+    Node acts = store.local().tree().find(PATH);
     if (acts == null || acts.children().isEmpty() || tenureMillis < nextMillis) {
       return;
     }
     nextMillis = Long.MAX_VALUE; // until it is known what came of these
-    Tenure under = tenure;
+    LeaderTerm under = leaderTerm;
     List<String> names = acts.children().keySet().stream().limit(ACTS_AT_ONCE_MAX).toList();
     boolean isFull = acts.children().size() > AuditLimits.OUTBOX_ACTS_MAX;
     var unused =
@@ -118,7 +118,7 @@ public final class Outbox implements Duty {
                   return List.<Change>of();
                 })
             .exceptionally(refused -> giveUp(names.size(), isFull, refused))
-            .thenCompose(changes -> ledger.submit(deletion(under, names, changes)))
+            .thenCompose(changes -> store.submit(deletion(under, names, changes)))
             .whenComplete((reply, failed) -> settled(under, reply instanceof Reply.Done));
   }
 
@@ -159,21 +159,21 @@ public final class Outbox implements Duty {
     return done(new Act("audit.lose", "audit", "", "", "", Journal.records(count)));
   }
 
-  private static Command deletion(Tenure under, List<String> names, List<Change> more) {
+  private static Command deletion(LeaderTerm under, List<String> names, List<Change> more) {
     List<Change> changes = new ArrayList<>(more.size() + names.size());
     names.forEach(name -> changes.add(new Change.Delete(PATH.child(name))));
     changes.addAll(more);
     return new Command.Transact(List.of(under.fence()), changes);
   }
 
-  private synchronized void written(Tenure under, String newest) {
-    if (under.equals(tenure)) {
+  private synchronized void written(LeaderTerm under, String newest) {
+    if (under.equals(leaderTerm)) {
       written = newest;
     }
   }
 
-  private synchronized void settled(Tenure under, boolean isDone) {
-    if (under.equals(tenure)) {
+  private synchronized void settled(LeaderTerm under, boolean isDone) {
+    if (under.equals(leaderTerm)) {
       nextMillis = isDone ? 0 : tenureMillis + retryMillis;
       // Some of it may be in the journal, and is written there once more.
       retryMillis = isDone ? RETRY_MILLIS : Math.min(2 * retryMillis, RETRY_MILLIS_MAX);

@@ -1,13 +1,13 @@
 package dev.muster.backup;
 
-import dev.muster.codec.Version;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.DataKeys;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.core.Tree;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.store.codec.Version;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.core.Tree;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package dev.muster.backup;
 
-import dev.muster.raft.SmallFile;
+import dev.muster.store.raft.SmallFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,8 +1,8 @@
 package dev.muster.backup;
 
-import dev.muster.codec.SnapshotCodec;
-import dev.muster.codec.UnreadableException;
-import dev.muster.core.State;
+import dev.muster.store.codec.SnapshotCodec;
+import dev.muster.store.codec.UnreadableException;
+import dev.muster.store.core.State;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

@@ -1,7 +1,7 @@
 package dev.muster.backup;
 
-import dev.muster.core.State;
-import dev.muster.raft.DataDirectory;
+import dev.muster.store.core.State;
+import dev.muster.store.raft.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.muster.backup;
 
-import dev.muster.core.State;
-import dev.muster.raft.DataDirectory;
-import dev.muster.raft.RestoredLog;
+import dev.muster.store.core.State;
+import dev.muster.store.raft.DataDirectory;
+import dev.muster.store.raft.RestoredLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -10,9 +10,9 @@ import dev.muster.access.SignIns;
 import dev.muster.access.SsoSessions;
 import dev.muster.access.Tokens;
 import dev.muster.access.Users;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Steps;
 import dev.muster.protocol.http.TrustedProxies;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.Steps;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -41,20 +41,20 @@ class AccessProducer {
 
   @Produces
   @Singleton
-  Tokens tokens(Ledger ledger, Steps steps) {
-    return new Tokens(ledger, steps, System::currentTimeMillis);
+  Tokens tokens(ReplicatedStore store, Steps steps) {
+    return new Tokens(store, steps, System::currentTimeMillis);
   }
 
   @Produces
   @Singleton
-  Users users(Ledger ledger, Steps steps) {
-    return new Users(ledger, steps);
+  Users users(ReplicatedStore store, Steps steps) {
+    return new Users(store, steps);
   }
 
   @Produces
   @Singleton
-  SignIns signIns(Users users, Ledger ledger, Steps steps) {
-    return new SignIns(users, ledger, steps, System::currentTimeMillis);
+  SignIns signIns(Users users, ReplicatedStore store, Steps steps) {
+    return new SignIns(users, store, steps, System::currentTimeMillis);
   }
 
   @Produces

@@ -5,8 +5,8 @@ import dev.muster.audit.AllJournals;
 import dev.muster.audit.Attempt;
 import dev.muster.audit.AuditLimits;
 import dev.muster.audit.Journal;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Peers;
+import dev.muster.store.replicated.Peers;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
@@ -76,8 +76,8 @@ class AuditProducer {
   @Produces
   @Singleton
   @Startup
-  AllJournals journals(Ledger ledger, Peers peers, Journal journal) {
-    AllJournals all = new AllJournals(ledger, peers, journal);
+  AllJournals journals(ReplicatedStore store, Peers peers, Journal journal) {
+    AllJournals all = new AllJournals(store, peers, journal);
     all.listen();
     all.start();
     return all;

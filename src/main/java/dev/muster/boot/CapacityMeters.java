@@ -1,7 +1,7 @@
 package dev.muster.boot;
 
-import dev.muster.config.history.EvictingLedger;
-import dev.muster.duty.ReportingLedger;
+import dev.muster.config.history.EvictingStore;
+import dev.muster.store.leader.ReportingStore;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Locale;
@@ -10,11 +10,11 @@ import java.util.Locale;
 final class CapacityMeters {
   private CapacityMeters() {}
 
-  static void register(MeterRegistry registry, EvictingLedger store, ReportingLedger leaderTasks) {
-    FunctionCounter.builder("muster.history.evictions", store, EvictingLedger::evictions)
+  static void register(MeterRegistry registry, EvictingStore store, ReportingStore leaderTasks) {
+    FunctionCounter.builder("muster.history.evictions", store, EvictingStore::evictions)
         .description("Item histories that this node removed or shortened to free space")
         .register(registry);
-    for (ReportingLedger.Reason reason : ReportingLedger.Reason.values()) {
+    for (ReportingStore.Reason reason : ReportingStore.Reason.values()) {
       FunctionCounter.builder(
               "muster.leader.task.rejections", leaderTasks, tasks -> tasks.rejections(reason))
           .description("Commands of leader tasks that were rejected")

@@ -1,15 +1,15 @@
 package dev.muster.boot;
 
 import dev.muster.access.Admittance;
+import dev.muster.boot.observe.CheckMeters;
 import dev.muster.discovery.Verdicts;
-import dev.muster.discovery.check.AddressPolicy;
-import dev.muster.discovery.check.CheckListener;
-import dev.muster.discovery.check.CheckRunner;
-import dev.muster.discovery.check.PeerOpinions;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Peers;
-import dev.muster.observe.CheckMeters;
-import dev.muster.probe.VertxProber;
+import dev.muster.discovery.health.check.AddressPolicy;
+import dev.muster.discovery.health.check.CheckListener;
+import dev.muster.discovery.health.check.CheckRunner;
+import dev.muster.discovery.health.check.PeerOpinions;
+import dev.muster.discovery.health.probe.VertxProber;
+import dev.muster.store.replicated.Peers;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
@@ -59,7 +59,7 @@ class CheckProducer {
   @Produces
   @Singleton
   Checks checks(
-      Ledger ledger,
+      ReplicatedStore store,
       Peers peers,
       AddressPolicy policy,
       Verdicts verdicts,
@@ -71,10 +71,10 @@ class CheckProducer {
     VertxProber prober = new VertxProber(policy);
     CheckRunner runner =
         new CheckRunner(
-            ledger,
+            store,
             prober,
             verdicts,
-            new PeerOpinions(peers, ledger, prober),
+            new PeerOpinions(peers, store, prober),
             listener,
             System::currentTimeMillis,
             () -> ThreadLocalRandom.current().nextDouble());

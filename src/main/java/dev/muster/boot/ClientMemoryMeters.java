@@ -1,7 +1,7 @@
 package dev.muster.boot;
 
-import dev.muster.memory.ClientMemory;
-import dev.muster.memory.Heap;
+import dev.muster.store.memory.ClientMemory;
+import dev.muster.store.memory.Heap;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -1,8 +1,8 @@
 package dev.muster.boot;
 
-import dev.muster.raft.DataDirectory;
-import dev.muster.raft.RaftConfig;
-import dev.muster.raft.tls.MemberFiles;
+import dev.muster.store.raft.DataDirectory;
+import dev.muster.store.raft.RaftConfig;
+import dev.muster.store.raft.tls.MemberFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

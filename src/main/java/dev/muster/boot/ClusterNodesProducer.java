@@ -2,11 +2,11 @@ package dev.muster.boot;
 
 import dev.muster.config.secret.MasterKeyCheck;
 import dev.muster.config.secret.MasterKeys;
-import dev.muster.ledger.ClusterNodes;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.NodeFigures;
-import dev.muster.ledger.Peers;
 import dev.muster.service.cluster.Digests;
+import dev.muster.store.replicated.ClusterNodes;
+import dev.muster.store.replicated.NodeFigures;
+import dev.muster.store.replicated.Peers;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.runtime.Startup;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.enterprise.inject.Produces;
@@ -21,7 +21,7 @@ class ClusterNodesProducer {
   @Singleton
   @Startup
   ClusterNodes nodes(
-      Ledger ledger,
+      ReplicatedStore store,
       Peers peers,
       Digests digests,
       MasterKeys masterKeys,
@@ -29,7 +29,7 @@ class ClusterNodesProducer {
     var keyCheck = new MasterKeyCheck(masterKeys, Infrastructure.getDefaultWorkerPool());
     ClusterNodes nodes =
         new ClusterNodes(
-            ledger,
+            store,
             peers,
             new ClusterNodes.Program(version, ManagementFactory.getRuntimeMXBean().getStartTime()),
             () ->
@@ -38,7 +38,7 @@ class ClusterNodesProducer {
                     .thenApply(
                         digest ->
                             new NodeFigures.Digest(digest.state().applied(), digest.sha256())),
-            () -> keyCheck.missing(ledger.local()),
+            () -> keyCheck.missing(store.local()),
             Infrastructure.getDefaultWorkerPool());
     nodes.listen();
     return nodes;

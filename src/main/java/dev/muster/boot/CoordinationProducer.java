@@ -1,11 +1,11 @@
 package dev.muster.boot;
 
 import dev.muster.coordination.sync.Claims;
-import dev.muster.duty.Heartbeats;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Steps;
-import dev.muster.ledger.Turns;
-import dev.muster.session.Sessions;
+import dev.muster.store.leader.Heartbeats;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.Turns;
+import dev.muster.store.session.Sessions;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
@@ -13,14 +13,14 @@ import jakarta.inject.Singleton;
 class CoordinationProducer {
   @Produces
   @Singleton
-  Sessions sessions(Ledger ledger, Heartbeats heartbeats) {
-    return new Sessions(ledger, heartbeats);
+  Sessions sessions(ReplicatedStore store, Heartbeats heartbeats) {
+    return new Sessions(store, heartbeats);
   }
 
   @Produces
   @Singleton
-  Steps steps(Ledger ledger) {
-    return new Steps(ledger, new Turns());
+  Steps steps(ReplicatedStore store) {
+    return new Steps(store, new Turns());
   }
 
   @Produces

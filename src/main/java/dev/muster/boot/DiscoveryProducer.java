@@ -10,11 +10,11 @@ import dev.muster.discovery.Protections;
 import dev.muster.discovery.Services;
 import dev.muster.discovery.Verdicts;
 import dev.muster.discovery.Zones;
-import dev.muster.discovery.check.AddressPolicy;
-import dev.muster.duty.Heartbeats;
-import dev.muster.ledger.Ledger;
-import dev.muster.session.Sessions;
-import dev.muster.tree.RawTree;
+import dev.muster.discovery.health.check.AddressPolicy;
+import dev.muster.store.leader.Heartbeats;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.session.Sessions;
+import dev.muster.store.tree.RawTree;
 import io.quarkus.runtime.Startup;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
@@ -26,12 +26,12 @@ class DiscoveryProducer {
   @Produces
   @Singleton
   Discovery discovery(
-      Ledger ledger,
+      ReplicatedStore store,
       Sessions sessions,
       Heartbeats heartbeats,
       AddressPolicy policy,
       InstanceLimits limits) {
-    return new Discovery(ledger, sessions, heartbeats, policy, limits, System::currentTimeMillis);
+    return new Discovery(store, sessions, heartbeats, policy, limits, System::currentTimeMillis);
   }
 
   @Produces
@@ -56,38 +56,38 @@ class DiscoveryProducer {
 
   @Produces
   @Singleton
-  Services services(Ledger ledger) {
-    return new Services(ledger);
+  Services services(ReplicatedStore store) {
+    return new Services(store);
   }
 
   @Produces
   @Singleton
-  Verdicts verdicts(Ledger ledger) {
-    return new Verdicts(ledger, System::currentTimeMillis);
+  Verdicts verdicts(ReplicatedStore store) {
+    return new Verdicts(store, System::currentTimeMillis);
   }
 
   @Produces
   @Singleton
-  Draining draining(Ledger ledger, Verdicts verdicts) {
-    return new Draining(ledger, verdicts, System::currentTimeMillis);
+  Draining draining(ReplicatedStore store, Verdicts verdicts) {
+    return new Draining(store, verdicts, System::currentTimeMillis);
   }
 
   @Produces
   @Singleton
-  Hosts hosts(Ledger ledger, Verdicts verdicts) {
-    return new Hosts(ledger, verdicts, Infrastructure.getDefaultWorkerPool());
+  Hosts hosts(ReplicatedStore store, Verdicts verdicts) {
+    return new Hosts(store, verdicts, Infrastructure.getDefaultWorkerPool());
   }
 
   @Produces
   @Singleton
-  LeaseReports leaseReports(Ledger ledger, Verdicts verdicts) {
-    return new LeaseReports(ledger, verdicts, System::currentTimeMillis);
+  LeaseReports leaseReports(ReplicatedStore store, Verdicts verdicts) {
+    return new LeaseReports(store, verdicts, System::currentTimeMillis);
   }
 
   @Produces
   @Singleton
-  Protections protections(Ledger ledger) {
-    return new Protections(ledger);
+  Protections protections(ReplicatedStore store) {
+    return new Protections(store);
   }
 
   @Produces
@@ -98,7 +98,7 @@ class DiscoveryProducer {
 
   @Produces
   @Singleton
-  RawTree rawTree(Ledger ledger) {
-    return new RawTree(ledger);
+  RawTree rawTree(ReplicatedStore store) {
+    return new RawTree(store);
   }
 }

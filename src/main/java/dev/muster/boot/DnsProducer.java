@@ -1,12 +1,12 @@
 package dev.muster.boot;
 
 import dev.muster.access.Admittance;
-import dev.muster.ledger.Ledger;
 import dev.muster.protocol.consul.ConsulConfig;
 import dev.muster.protocol.dns.DnsListener;
 import dev.muster.protocol.dns.DnsServer;
 import dev.muster.protocol.dns.DnsSettings;
 import dev.muster.service.discovery.PublicCatalog;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.StartupEvent;
@@ -42,7 +42,12 @@ class DnsProducer {
 
   @Produces
   @Singleton
-  Dns dns(DnsConfig dns, ConsulConfig consul, Vertx vertx, Ledger ledger, MeterRegistry registry) {
+  Dns dns(
+      DnsConfig dns,
+      ConsulConfig consul,
+      Vertx vertx,
+      ReplicatedStore store,
+      MeterRegistry registry) {
 
     if (!dns.enabled()) {
       return new Dns(null, null);
@@ -62,7 +67,7 @@ class DnsProducer {
       return new Dns(
           new DnsServer(
               vertx,
-              new PublicCatalog(ledger),
+              new PublicCatalog(store),
               settings,
               () -> ThreadLocalRandom.current().nextDouble(),
               new Meters(registry)),

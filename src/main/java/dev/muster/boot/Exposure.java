@@ -1,8 +1,8 @@
 package dev.muster.boot;
 
 import dev.muster.access.Admittance;
-import dev.muster.raft.RaftConfig;
-import dev.muster.raft.tls.MemberFiles;
+import dev.muster.store.raft.RaftConfig;
+import dev.muster.store.raft.tls.MemberFiles;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import org.eclipse.microprofile.config.Config;

@@ -1,14 +1,14 @@
 package dev.muster.boot;
 
-import dev.muster.access.AccessException;
 import dev.muster.access.Admittance;
 import dev.muster.access.Role;
 import dev.muster.access.Tokens;
 import dev.muster.audit.Attempt;
 import dev.muster.audit.Journal;
-import dev.muster.ledger.UnavailableException;
-import dev.muster.raft.DataDirectory;
-import dev.muster.raft.SmallFile;
+import dev.muster.error.MusterException;
+import dev.muster.store.raft.DataDirectory;
+import dev.muster.store.raft.SmallFile;
+import dev.muster.store.replicated.UnavailableException;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
@@ -66,7 +66,7 @@ class FirstToken {
     CompletableFuture<Boolean> created;
     try {
       created = tokens.createFirst(token, () -> save(token, saved));
-    } catch (AccessException malformed) {
+    } catch (MusterException malformed) {
       LOG.debugf("%s does not contain a token", saved);
       return;
     }
@@ -115,7 +115,7 @@ class FirstToken {
     try {
       tokens.authenticate(token);
       return true;
-    } catch (AccessException invalid) {
+    } catch (MusterException invalid) {
       return false;
     }
   }

@@ -1,6 +1,6 @@
 package dev.muster.boot;
 
-import dev.muster.raft.RaftConfig;
+import dev.muster.store.raft.RaftConfig;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

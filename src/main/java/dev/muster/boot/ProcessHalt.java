@@ -1,6 +1,6 @@
 package dev.muster.boot;
 
-import dev.muster.raft.Halt;
+import dev.muster.store.raft.Halt;
 import org.jboss.logging.Logger;
 
 /**

@@ -5,9 +5,9 @@ import dev.muster.coordination.recipe.Counters;
 import dev.muster.coordination.recipe.DoubleBarriers;
 import dev.muster.coordination.recipe.Groups;
 import dev.muster.coordination.recipe.Queues;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Steps;
-import dev.muster.ledger.Turns;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.Turns;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
@@ -15,35 +15,35 @@ import jakarta.inject.Singleton;
 class RecipeProducer {
   @Produces
   @Singleton
-  Counters counters(Ledger ledger) {
-    return new Counters(steps(ledger));
+  Counters counters(ReplicatedStore store) {
+    return new Counters(steps(store));
   }
 
   @Produces
   @Singleton
-  Queues queues(Ledger ledger) {
-    return new Queues(steps(ledger));
+  Queues queues(ReplicatedStore store) {
+    return new Queues(steps(store));
   }
 
   @Produces
   @Singleton
-  Groups groups(Ledger ledger) {
-    return new Groups(steps(ledger));
+  Groups groups(ReplicatedStore store) {
+    return new Groups(steps(store));
   }
 
   @Produces
   @Singleton
-  Barriers barriers(Ledger ledger) {
-    return new Barriers(steps(ledger));
+  Barriers barriers(ReplicatedStore store) {
+    return new Barriers(steps(store));
   }
 
   @Produces
   @Singleton
-  DoubleBarriers doubleBarriers(Ledger ledger) {
-    return new DoubleBarriers(steps(ledger));
+  DoubleBarriers doubleBarriers(ReplicatedStore store) {
+    return new DoubleBarriers(steps(store));
   }
 
-  private static Steps steps(Ledger ledger) {
-    return new Steps(ledger, new Turns());
+  private static Steps steps(ReplicatedStore store) {
+    return new Steps(store, new Turns());
   }
 }

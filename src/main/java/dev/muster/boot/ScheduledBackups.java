@@ -1,7 +1,7 @@
 package dev.muster.boot;
 
 import dev.muster.backup.BackupSchedule;
-import dev.muster.ledger.Ledger;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -23,21 +23,24 @@ class ScheduledBackups {
       Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "muster-backups"));
 
   void start(
-      @Observes StartupEvent event, MusterConfig config, Ledger ledger, MeterRegistry registry) {
-    config.backup().dir().ifPresent(directory -> run(open(directory, config, ledger), registry));
+      @Observes StartupEvent event,
+      MusterConfig config,
+      ReplicatedStore store,
+      MeterRegistry registry) {
+    config.backup().dir().ifPresent(directory -> run(open(directory, config, store), registry));
   }
 
   void stop(@Observes ShutdownEvent event) {
     executor.shutdownNow();
   }
 
-  private static BackupSchedule open(Path directory, MusterConfig config, Ledger ledger) {
+  private static BackupSchedule open(Path directory, MusterConfig config, ReplicatedStore store) {
     String name = config.cluster().name() + "-" + config.node().name();
     try {
       var options =
           new BackupSchedule.Options(
               directory, name, config.backup().interval(), config.backup().keep());
-      return new BackupSchedule(options, () -> ledger.fresh().join(), InstantSource.system());
+      return new BackupSchedule(options, () -> store.linearizable().join(), InstantSource.system());
     } catch (IllegalArgumentException e) {
       throw StartFailures.wrongConfiguration(e);
     } catch (IOException e) {

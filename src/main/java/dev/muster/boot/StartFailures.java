@@ -1,7 +1,7 @@
 package dev.muster.boot;
 
-import dev.muster.raft.Halt;
-import dev.muster.raft.log.DamagedLogException;
+import dev.muster.store.raft.Halt;
+import dev.muster.store.raft.log.DamagedLogException;
 import io.quarkus.runtime.QuarkusBindException;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigValidationException;

@@ -3,15 +3,15 @@ package dev.muster.boot;
 import dev.muster.config.delivery.DeliveryRecorder;
 import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Rollouts;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Peers;
-import dev.muster.subscriber.ClusterListeners;
-import dev.muster.subscriber.ClusterSubscribers;
-import dev.muster.subscriber.Items;
-import dev.muster.subscriber.Listeners;
-import dev.muster.subscriber.Subscribers;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.Peers;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.subscription.ClusterListeners;
+import dev.muster.subscription.ClusterSubscribers;
+import dev.muster.subscription.Items;
+import dev.muster.subscription.Listeners;
+import dev.muster.subscription.Subscribers;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.event.Observes;
@@ -31,9 +31,9 @@ class SubscriberProducer {
 
   @Produces
   @Singleton
-  Subscribers subscribers(Ledger ledger, Peers peers) {
+  Subscribers subscribers(ReplicatedStore store, Peers peers) {
     Subscribers subscribers =
-        new Subscribers(ledger, peers.self(), SubscriberProducer::monotonicMillis);
+        new Subscribers(store, peers.self(), SubscriberProducer::monotonicMillis);
     subscribers.start();
     return subscribers;
   }
@@ -46,9 +46,10 @@ class SubscriberProducer {
   @Produces
   @Singleton
   @Startup
-  ClusterSubscribers clusterSubscribers(Ledger ledger, Peers peers, Subscribers subscribers) {
+  ClusterSubscribers clusterSubscribers(
+      ReplicatedStore store, Peers peers, Subscribers subscribers) {
     ClusterSubscribers all =
-        new ClusterSubscribers(ledger, peers, subscribers, SubscriberProducer::monotonicMillis);
+        new ClusterSubscribers(store, peers, subscribers, SubscriberProducer::monotonicMillis);
     all.listen();
     return all;
   }
@@ -64,10 +65,10 @@ class SubscriberProducer {
   @Singleton
   @Startup
   ClusterListeners clusterListeners(
-      Ledger ledger, Peers peers, Listeners listeners, Subscribers subscribers) {
+      ReplicatedStore store, Peers peers, Listeners listeners, Subscribers subscribers) {
     ClusterListeners all =
         new ClusterListeners(
-            ledger,
+            store,
             peers,
             listeners,
             subscribers,
@@ -80,8 +81,8 @@ class SubscriberProducer {
 
   @Produces
   @Singleton
-  DeliveryRecorder deliveryNotes(Ledger ledger, Peers peers) {
-    return DeliveryRecorder.open(ledger, peers.self(), System::currentTimeMillis);
+  DeliveryRecorder deliveryNotes(ReplicatedStore store, Peers peers) {
+    return DeliveryRecorder.open(store, peers.self(), System::currentTimeMillis);
   }
 
   /** While there is a ledger to write to, but not for long: there may be no leader. */

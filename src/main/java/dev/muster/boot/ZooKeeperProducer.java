@@ -2,8 +2,7 @@ package dev.muster.boot;
 
 import dev.muster.access.Admittance;
 import dev.muster.access.Tokens;
-import dev.muster.ledger.Ledger;
-import dev.muster.observe.CommandMeters;
+import dev.muster.boot.observe.CommandMeters;
 import dev.muster.protocol.zookeeper.ZooKeeperServer;
 import dev.muster.protocol.zookeeper.ZooKeeperSettings;
 import dev.muster.protocol.zookeeper.sasl.SaslAuthenticator;
@@ -11,7 +10,8 @@ import dev.muster.service.Policy;
 import dev.muster.service.access.AuthenticationService;
 import dev.muster.service.znode.ZnodeAuthenticator;
 import dev.muster.service.znode.ZnodeService;
-import dev.muster.session.Sessions;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.session.Sessions;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -50,7 +50,7 @@ class ZooKeeperProducer {
   ZooKeeper zooKeeper(
       MusterConfig config,
       Vertx vertx,
-      Ledger ledger,
+      ReplicatedStore store,
       Sessions sessions,
       ZnodeAuthenticator authenticator,
       CommandMeters meters) {
@@ -72,7 +72,7 @@ class ZooKeeperProducer {
               door.quotas(),
               door.readOnlyMode(),
               door.words());
-      var znodes = new ZnodeService(ledger, sessions, authenticator, settings.enforcesQuotas());
+      var znodes = new ZnodeService(store, sessions, authenticator, settings.enforcesQuotas());
       return new ZooKeeper(
           new ZooKeeperServer(
               vertx, znodes, settings, SaslAuthenticator.load(door.sasl()), meters.fsync()));

@@ -2,7 +2,7 @@ package dev.muster.config;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.muster.core.Node;
+import dev.muster.store.core.Node;
 import java.util.function.Function;
 
 /**

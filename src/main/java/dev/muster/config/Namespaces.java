@@ -1,11 +1,11 @@
 package dev.muster.config;
 
-import static dev.muster.namespace.NamespaceNodes.ALL;
-import static dev.muster.namespace.NamespaceNodes.INSTANCES_MAX;
-import static dev.muster.namespace.NamespaceNodes.configs;
-import static dev.muster.namespace.NamespaceNodes.coordination;
-import static dev.muster.namespace.NamespaceNodes.path;
-import static dev.muster.namespace.NamespaceNodes.services;
+import static dev.muster.store.namespace.NamespaceNodes.ALL;
+import static dev.muster.store.namespace.NamespaceNodes.INSTANCES_MAX;
+import static dev.muster.store.namespace.NamespaceNodes.configs;
+import static dev.muster.store.namespace.NamespaceNodes.coordination;
+import static dev.muster.store.namespace.NamespaceNodes.path;
+import static dev.muster.store.namespace.NamespaceNodes.services;
 
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Retention;
@@ -15,17 +15,17 @@ import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.DataKeys;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Life;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Precondition;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.ReplicatedStore;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,10 +47,10 @@ public class Namespaces {
   private static final String DESCRIPTION = "description";
   private static final String APP_NAMED_LAYERS = "app-named-layers";
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
 
-  public Namespaces(Ledger ledger) {
-    this.ledger = ledger;
+  public Namespaces(ReplicatedStore store) {
+    this.store = store;
   }
 
   // ---- reading
@@ -166,7 +166,7 @@ public class Namespaces {
 
   /** Creates a namespace, or changes one that exists, as wished. */
   public CompletableFuture<Outcome> put(String name, Wish wish, Precondition precondition) {
-    return Writes.run(ledger, state -> put(state, name, wish, precondition));
+    return Writes.run(store, state -> put(state, name, wish, precondition));
   }
 
   private static Writes.Decision put(
@@ -243,7 +243,7 @@ public class Namespaces {
    *     restored
    */
   public CompletableFuture<Outcome> delete(String name, boolean force, Precondition precondition) {
-    return Writes.run(ledger, state -> delete(state, name, force, precondition));
+    return Writes.run(store, state -> delete(state, name, force, precondition));
   }
 
   private static Writes.Decision delete(

@@ -1,6 +1,6 @@
 package dev.muster.config;
 
-import dev.muster.core.Stat;
+import dev.muster.store.core.Stat;
 import java.util.Map;
 
 /** What became of a write. */

@@ -1,13 +1,13 @@
 package dev.muster.config;
 
 import dev.muster.config.review.ChangeRule;
-import dev.muster.core.Command;
-import dev.muster.core.Refusal;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.ledger.ContentionException;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.RetryLoop;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Refusal;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ContentionException;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.RetryLoop;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -62,18 +62,19 @@ public final class Writes {
     return null;
   }
 
-  public static CompletableFuture<Outcome> run(Ledger ledger, Function<State, Decision> decide) {
+  public static CompletableFuture<Outcome> run(
+      ReplicatedStore store, Function<State, Decision> decide) {
     return run(
-        ledger, ATTEMPTS_MAX, state -> CompletableFuture.completedFuture(decide.apply(state)));
+        store, ATTEMPTS_MAX, state -> CompletableFuture.completedFuture(decide.apply(state)));
   }
 
-  /** As {@link #run(Ledger, Function)}, of decisions that may take their time. */
+  /** As {@link #run(ReplicatedStore, Function)}, of decisions that may take their time. */
   public static CompletableFuture<Outcome> run(
-      Ledger ledger, int attemptsMax, Function<State, CompletableFuture<Decision>> decide) {
+      ReplicatedStore store, int attemptsMax, Function<State, CompletableFuture<Decision>> decide) {
     Function<State, CompletableFuture<Decision>> checked =
         state -> decide.apply(state).thenApply(decision -> ChangeRule.enforce(state, decision));
     return RetryLoop.<@Nullable Outcome>repeat(
-            attemptsMax, () -> attempt(ledger, checked), Objects::isNull)
+            attemptsMax, () -> attempt(store, checked), Objects::isNull)
         .thenApply(
             outcome ->
                 outcome != null
@@ -83,12 +84,12 @@ public final class Writes {
   }
 
   private static CompletableFuture<@Nullable Outcome> attempt(
-      Ledger ledger, Function<State, CompletableFuture<Decision>> decide) {
-    return RetryLoop.decide(ledger, decide, Decision.Submit.class::isInstance)
+      ReplicatedStore store, Function<State, CompletableFuture<Decision>> decide) {
+    return RetryLoop.decide(store, decide, Decision.Submit.class::isInstance)
         .thenCompose(
             decision ->
                 decision instanceof Decision.Submit submit
-                    ? ledger.submit(submit.command()).thenApply(submit.outcome())
+                    ? store.submit(submit.command()).thenApply(submit.outcome())
                     : CompletableFuture.completedFuture(((Decision.Answer) decision).outcome()));
   }
 }

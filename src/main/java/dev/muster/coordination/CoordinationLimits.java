@@ -1,5 +1,6 @@
 package dev.muster.coordination;
 
+import dev.muster.error.MusterException;
 import java.util.regex.Pattern;
 
 /** Every limit of coordination, in one place. */
@@ -51,11 +52,11 @@ public final class CoordinationLimits {
    * A name, if it is one.
    *
    * @param what it names, such as {@code lock}
-   * @throws CoordinationException if it is none
+   * @throws MusterException if it is none
    */
   public static String checkName(String what, String name) {
     if (!NAME.matcher(name).matches()) {
-      throw CoordinationException.invalidName(what);
+      throw CoordinationErrors.invalidName(what);
     }
     return name;
   }

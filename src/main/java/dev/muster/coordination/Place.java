@@ -1,12 +1,13 @@
 package dev.muster.coordination;
 
-import dev.muster.core.Change;
-import dev.muster.core.Guard;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -53,11 +54,11 @@ public record Place(String namespace, String collection, String name) {
   /**
    * Its node; absent if nothing is known of it.
    *
-   * @throws CoordinationException if the namespace does not exist
+   * @throws MusterException if the namespace does not exist
    */
   public @Nullable Node find(State state) {
     if (!NamespaceNodes.exists(state, namespace)) {
-      throw CoordinationException.unknownNamespace(namespace);
+      throw CoordinationErrors.unknownNamespace(namespace);
     }
     return state.tree().find(path());
   }

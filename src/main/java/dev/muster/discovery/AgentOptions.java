@@ -1,6 +1,6 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Node;
+import dev.muster.store.core.Node;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;

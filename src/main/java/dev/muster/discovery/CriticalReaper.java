@@ -1,13 +1,13 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.duty.Duty;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.Ledger;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.leader.LeaderTask;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * A leader task that removes instances that stay critical for longer than their {@link
  * AgentOptions} allow.
  */
-public final class CriticalReaper implements Duty {
+public final class CriticalReaper implements LeaderTask {
   /** A new leader waits this long, so that checks can recover from an outage of the cluster. */
   static final long SETTLE_MILLIS = 60_000;
 
@@ -31,22 +31,22 @@ public final class CriticalReaper implements Duty {
 
   private static final int CRITICAL_COST = 50;
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final LongSupplier clockMillis;
   private final Deque<Level> scan = new ArrayDeque<>();
-  private Tenure tenure = new Tenure(0);
+  private LeaderTerm leaderTerm = new LeaderTerm(0);
   private long nextScanMillis;
 
   private record Level(Path path, Iterator<Map.Entry<String, Node>> children) {}
 
-  public CriticalReaper(Ledger ledger, LongSupplier clockMillis) {
-    this.ledger = ledger;
+  public CriticalReaper(ReplicatedStore store, LongSupplier clockMillis) {
+    this.store = store;
     this.clockMillis = clockMillis;
   }
 
   @Override
-  public void begin(Tenure newTenure) {
-    tenure = newTenure;
+  public void begin(LeaderTerm newTenure) {
+    leaderTerm = newTenure;
     nextScanMillis = SETTLE_MILLIS;
     scan.clear();
   }
@@ -60,7 +60,7 @@ public final class CriticalReaper implements Duty {
   public void tick(long tenureMillis) {
     if (scan.isEmpty() && tenureMillis >= nextScanMillis) {
       nextScanMillis = tenureMillis + SCAN_INTERVAL_MILLIS;
-      descend(InstanceKey.SERVICES, ledger.local().tree().find(InstanceKey.SERVICES));
+      descend(InstanceKey.SERVICES, store.local().tree().find(InstanceKey.SERVICES));
     }
     for (int budget = TICK_BUDGET; budget > 0 && !scan.isEmpty(); budget--) {
       Level level = scan.getFirst();
@@ -105,9 +105,10 @@ public final class CriticalReaper implements Duty {
   /** The next scan retries a failure. The instance's lease, if it has one, expires by itself. */
   private void remove(Path path, Node node) {
     var unused =
-        ledger.submit(
+        store.submit(
             new Command.Transact(
-                List.of(tenure.fence(), new Guard.Modified(path, node.stat().modifiedRevision())),
+                List.of(
+                    leaderTerm.fence(), new Guard.Modified(path, node.stat().modifiedRevision())),
                 List.of(new Change.Delete(path))));
   }
 }

@@ -1,21 +1,22 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Reply;
-import dev.muster.core.Session;
-import dev.muster.core.State;
-import dev.muster.discovery.check.AddressPolicy;
-import dev.muster.duty.Heartbeats;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.RetryLoop;
-import dev.muster.namespace.NamespaceNodes;
-import dev.muster.session.SessionId;
-import dev.muster.session.Sessions;
+import dev.muster.discovery.health.check.AddressPolicy;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.Session;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.Heartbeats;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.RetryLoop;
+import dev.muster.store.session.SessionId;
+import dev.muster.store.session.Sessions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,16 +27,16 @@ import org.pcollections.PSortedMap;
 
 /**
  * Registers instances, renews their leases, deregisters them. Methods return at once, from any
- * thread; futures end as {@link Ledger}'s do, and with {@link DiscoveryException}, {@link
- * dev.muster.session.SessionException} or {@link dev.muster.ledger.RefusedException} where the
- * answer is no.
+ * thread; futures end as {@link ReplicatedStore}'s do, and with {@link MusterException}, {@link
+ * dev.muster.error.MusterException} or {@link dev.muster.store.replicated.RefusedException} where
+ * the answer is no.
  *
  * <p>Each write reads this node's state, decides, and submits a transaction that is guarded by what
  * it has read. When a guard no longer holds, it reads again: the refusal came through this node's
  * own log, so the state then shows what was in the way.
  */
 public final class Discovery {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Sessions sessions;
   private final Heartbeats heartbeats;
   private final AddressPolicy policy;
@@ -44,12 +45,12 @@ public final class Discovery {
 
   /** Uses the default limits. */
   public Discovery(
-      Ledger ledger,
+      ReplicatedStore store,
       Sessions sessions,
       Heartbeats heartbeats,
       AddressPolicy policy,
       LongSupplier clockMillis) {
-    this(ledger, sessions, heartbeats, policy, InstanceLimits.DEFAULT, clockMillis);
+    this(store, sessions, heartbeats, policy, InstanceLimits.DEFAULT, clockMillis);
   }
 
   /**
@@ -57,13 +58,13 @@ public final class Discovery {
    * @param clockMillis the clock that entries are stamped with, for people to read
    */
   public Discovery(
-      Ledger ledger,
+      ReplicatedStore store,
       Sessions sessions,
       Heartbeats heartbeats,
       AddressPolicy policy,
       InstanceLimits limits,
       LongSupplier clockMillis) {
-    this.ledger = ledger;
+    this.store = store;
     this.sessions = sessions;
     this.heartbeats = heartbeats;
     this.policy = policy;
@@ -104,13 +105,13 @@ public final class Discovery {
     policy.checkRegistration(registration.instance().address(), registration.checks());
     return RetryLoop.run(
         DiscoveryLimits.ATTEMPTS_MAX,
-        () -> DiscoveryException.contention(key),
+        () -> DiscoveryErrors.contention(key),
         () ->
             registration.presence() instanceof Presence.Bound bound
                 ? sessions
                     .keepAlive(bound.session(), bound.secret())
-                    .thenCompose(session -> register(key, registration, session, ledger.local()))
-                : register(key, registration, null, ledger.local()));
+                    .thenCompose(session -> register(key, registration, session, store.local()))
+                : register(key, registration, null, store.local()));
   }
 
   /**
@@ -123,9 +124,9 @@ public final class Discovery {
       InstanceKey key, Function<@Nullable Registration, Registration> update) {
     return RetryLoop.run(
         DiscoveryLimits.ATTEMPTS_MAX,
-        () -> DiscoveryException.contention(key),
+        () -> DiscoveryErrors.contention(key),
         () -> {
-          State state = ledger.local();
+          State state = store.local();
           Node node = state.tree().find(key.path());
           Registration wanted =
               update.apply(
@@ -150,13 +151,13 @@ public final class Discovery {
   public CompletableFuture<Renewed> renew(InstanceKey key) {
     return RetryLoop.run(
         DiscoveryLimits.ATTEMPTS_MAX,
-        () -> DiscoveryException.contention(key),
+        () -> DiscoveryErrors.contention(key),
         () -> {
-          State state = ledger.local();
+          State state = store.local();
           Node node = state.tree().find(key.path());
           return node != null
               ? renew(key, node, state)
-              : ledger.confirmed().thenCompose(current -> renew(key, current));
+              : store.confirmed().thenCompose(current -> renew(key, current));
         });
   }
 
@@ -169,7 +170,7 @@ public final class Discovery {
       InstanceKey key, @Nullable Long modifiedRevision) {
     return RetryLoop.run(
         DiscoveryLimits.ATTEMPTS_MAX,
-        () -> DiscoveryException.contention(key),
+        () -> DiscoveryErrors.contention(key),
         () -> deregisterOnce(key, modifiedRevision));
   }
 
@@ -180,9 +181,9 @@ public final class Discovery {
       InstanceKey key, Registration registration, @Nullable Session bound, State state) {
     if (!NamespaceNodes.exists(state, key.namespace())) {
       return RetryLoop.retryIfFound(
-          ledger,
+          store,
           fresh -> NamespaceNodes.exists(fresh, key.namespace()),
-          DiscoveryException.unknownNamespace(key.namespace()));
+          DiscoveryErrors.unknownNamespace(key.namespace()));
     }
     limits.check(key, registration.instance(), state);
     Node node = state.tree().find(key.path());
@@ -210,8 +211,8 @@ public final class Discovery {
   /**
    * Lets an instance into the catalog, as far as this state can tell.
    *
-   * @throws DiscoveryException if its namespace has as many as it may
-   * @throws dev.muster.core.LimitExceededException if that has as many services as it may
+   * @throws MusterException if its namespace has as many as it may
+   * @throws dev.muster.store.core.LimitExceededException if that has as many services as it may
    */
   public static Admission admit(InstanceKey key, Instance instance, State state) {
     InstanceLimits.requireReadable(key, instance, state);
@@ -246,7 +247,7 @@ public final class Discovery {
     if (services != null && services.subtreeNodes() > max) {
       long actual = services.children().values().stream().mapToLong(InstanceKey::count).sum();
       if (actual >= max) {
-        throw DiscoveryException.tooManyInstances(namespace, actual, max);
+        throw DiscoveryErrors.tooManyInstances(namespace, actual, max);
       }
     }
   }
@@ -315,10 +316,10 @@ public final class Discovery {
     // The lease is renewed before the write, so that a failed renewal means that nothing was done.
     CompletableFuture<State> renewal =
         session != null && registration.presence() instanceof Presence.Lease
-            ? heartbeats.renew(session).thenApply(recorded -> ledger.local())
+            ? heartbeats.renew(session).thenApply(recorded -> store.local())
             : null;
     if (node.data().equals(data) && (!registration.setsStatus() || sameAttributes)) {
-      return (renewal == null ? ledger.confirmed() : renewal)
+      return (renewal == null ? store.confirmed() : renewal)
           .thenApply(current -> ifUnchanged(key, node, session, current));
     }
     List<Guard> guards = new ArrayList<>();
@@ -333,11 +334,11 @@ public final class Discovery {
             ? new Change.SetData(key.path(), data)
             : new Change.Put(key.path(), data, attributes);
     return (renewal == null ? CompletableFuture.completedFuture(state) : renewal)
-        .thenCompose(renewed -> ledger.submit(new Command.Transact(guards, List.of(change))))
+        .thenCompose(renewed -> store.submit(new Command.Transact(guards, List.of(change))))
         .thenApply(
             reply -> {
               if (!(reply instanceof Reply.Done done)) {
-                DiscoveryException.throwUnlessConflict((Reply.Refused) reply);
+                DiscoveryErrors.throwUnlessConflict((Reply.Refused) reply);
                 return null;
               }
               return registered(key, false, session, done.revision(), done.revision());
@@ -363,18 +364,18 @@ public final class Discovery {
     Command.OpenSession open = sessions.newSession(lease.ttlMillis(), Lifetime.owner(start.key));
     Command.Transact transact =
         new Command.Transact(start.guards(), start.changes(Lifetime.own(open.id())));
-    CompletableFuture<Reply> opening = ledger.submit(open);
-    CompletableFuture<Reply> creating = ledger.submit(transact);
+    CompletableFuture<Reply> opening = store.submit(open);
+    CompletableFuture<Reply> creating = store.submit(transact);
     return opening.thenCombine(
         creating,
         (opened, created) -> {
           if (opened instanceof Reply.Refused refused) {
-            DiscoveryException.throwUnlessConflict(refused);
+            DiscoveryErrors.throwUnlessConflict(refused);
             return null;
           }
           if (created instanceof Reply.Refused refused) {
             endQuietly(open.id());
-            DiscoveryException.throwUnlessConflict(refused);
+            DiscoveryErrors.throwUnlessConflict(refused);
             return null;
           }
           endOwnSession(start.before, start.state);
@@ -386,12 +387,12 @@ public final class Discovery {
 
   private CompletableFuture<@Nullable Registered> create(Start start, @Nullable Session bound) {
     Lifetime lifetime = bound == null ? Lifetime.persistent() : Lifetime.boundTo(bound.id());
-    return ledger
+    return store
         .submit(new Command.Transact(start.guards(), start.changes(lifetime)))
         .thenApply(
             reply -> {
               if (!(reply instanceof Reply.Done done)) {
-                DiscoveryException.throwUnlessConflict((Reply.Refused) reply);
+                DiscoveryErrors.throwUnlessConflict((Reply.Refused) reply);
                 return null;
               }
               endOwnSession(start.before, start.state);
@@ -403,10 +404,10 @@ public final class Discovery {
   // ---- renew, deregister
 
   /** To register again helps only where there is a namespace to register in. */
-  private static DiscoveryException missing(InstanceKey key, State state) {
+  private static MusterException missing(InstanceKey key, State state) {
     return NamespaceNodes.exists(state, key.namespace())
-        ? DiscoveryException.unknownInstance(key)
-        : DiscoveryException.unknownNamespace(key.namespace());
+        ? DiscoveryErrors.unknownInstance(key)
+        : DiscoveryErrors.unknownNamespace(key.namespace());
   }
 
   private CompletableFuture<@Nullable Renewed> renew(InstanceKey key, State linearizable) {
@@ -420,18 +421,18 @@ public final class Discovery {
   private CompletableFuture<@Nullable Renewed> renew(InstanceKey key, Node node, State state) {
     Session session = sessionOf(node, state);
     if (session == null) {
-      return CompletableFuture.failedFuture(DiscoveryException.noLease(key, "it is persistent"));
+      return CompletableFuture.failedFuture(DiscoveryErrors.noLease(key, "it is persistent"));
     }
     if (!Lifetime.isOwn(node)) {
       return CompletableFuture.failedFuture(
-          DiscoveryException.noLease(
+          DiscoveryErrors.noLease(
               key, "keep session " + SessionId.format(session.id()) + " alive instead"));
     }
     return heartbeats
         .renew(session)
         .thenApply(
             recorded -> {
-              State now = ledger.local();
+              State now = store.local();
               Node current = now == state ? node : now.tree().find(key.path());
               if (current == null) {
                 throw missing(key, now);
@@ -445,28 +446,28 @@ public final class Discovery {
 
   private CompletableFuture<@Nullable Deregistered> deregisterOnce(
       InstanceKey key, @Nullable Long modifiedRevision) {
-    State state = ledger.local();
+    State state = store.local();
     Node node = state.tree().find(key.path());
     if (node == null) {
       return RetryLoop.retryIfFound(
-          ledger,
+          store,
           fresh -> fresh.tree().find(key.path()) != null,
-          DiscoveryException.unknownInstance(key));
+          DiscoveryErrors.unknownInstance(key));
     }
     List<Guard> guards = new ArrayList<>();
     guards.add(new Guard.Created(key.path(), node.stat().createdRevision()));
     if (modifiedRevision != null) {
       guards.add(new Guard.Modified(key.path(), modifiedRevision));
     }
-    return ledger
+    return store
         .submit(new Command.Transact(guards, List.of(new Change.Delete(key.path()))))
         .thenApply(
             reply -> {
               if (reply instanceof Reply.Refused refused) {
                 if (modifiedRevision != null && refused.index() == guards.size() - 1) {
-                  throw DiscoveryException.conflict(key, modifiedRevision, refused.actual());
+                  throw DiscoveryErrors.conflict(key, modifiedRevision, refused.actual());
                 }
-                DiscoveryException.throwUnlessConflict(refused);
+                DiscoveryErrors.throwUnlessConflict(refused);
                 return null;
               }
               endOwnSession(node, state);
@@ -504,6 +505,6 @@ public final class Discovery {
   /** Nobody waits: a session that owns nothing harms nobody, and silence ends it as well. */
   @SuppressWarnings("FutureReturnValueIgnored")
   private void endQuietly(long session) {
-    ledger.submit(new Command.CloseSessions(List.of(), List.of(session)));
+    store.submit(new Command.CloseSessions(List.of(), List.of(session)));
   }
 }

@@ -1,7 +1,7 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
 import java.util.regex.Pattern;
 
 /** The fixed limits of services and instances. {@link InstanceLimits} has the configurable ones. */
@@ -101,7 +101,7 @@ public final class DiscoveryLimits {
    * What begins at the same moment may pass the limit by a few.
    *
    * @param services the node of a namespace's services
-   * @throws dev.muster.core.LimitExceededException if it has no room for another one
+   * @throws dev.muster.store.core.LimitExceededException if it has no room for another one
    */
   public static void demandRoomForService(Node services) {
     Limits.atMost("namespace.services", services.children().size() + 1, SERVICES_MAX, "services");

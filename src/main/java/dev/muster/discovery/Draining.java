@@ -1,9 +1,9 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Node;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.RetryLoop;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.RetryLoop;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -14,15 +14,15 @@ import org.jspecify.annotations.Nullable;
  * return at once, from any thread; futures end as {@link Discovery}'s do.
  */
 public final class Draining {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Verdicts verdicts;
   private final LongSupplier clockMillis;
 
   /**
    * @param clockMillis the clock that entries are stamped with, for people to read
    */
-  public Draining(Ledger ledger, Verdicts verdicts, LongSupplier clockMillis) {
-    this.ledger = ledger;
+  public Draining(ReplicatedStore store, Verdicts verdicts, LongSupplier clockMillis) {
+    this.store = store;
     this.verdicts = verdicts;
     this.clockMillis = clockMillis;
   }
@@ -73,13 +73,15 @@ public final class Draining {
   private CompletableFuture<Drain> update(InstanceKey key, UnaryOperator<InstanceStatus> change) {
     return RetryLoop.run(
         DiscoveryLimits.ATTEMPTS_MAX,
-        () -> DiscoveryException.contention(key),
+        () -> DiscoveryErrors.contention(key),
         () -> {
-          Drain known = find(ledger.local(), key);
+          Drain known = find(store.local(), key);
           // The instance may have just registered on another node.
           return known != null
               ? attempt(key, known, change)
-              : ledger.fresh().thenCompose(fresh -> attempt(key, registered(fresh, key), change));
+              : store
+                  .linearizable()
+                  .thenCompose(fresh -> attempt(key, registered(fresh, key), change));
         });
   }
 
@@ -90,11 +92,11 @@ public final class Draining {
         .thenCompose(
             outcome -> {
               if (outcome == Verdicts.Outcome.WRITTEN) {
-                return CompletableFuture.completedFuture(registered(ledger.local(), key));
+                return CompletableFuture.completedFuture(registered(store.local(), key));
               }
               // Nothing was written, possibly because the local state was stale.
-              return ledger
-                  .fresh()
+              return store
+                  .linearizable()
                   .thenApply(fresh -> registered(fresh, key).equals(known) ? known : null);
             });
   }
@@ -102,7 +104,7 @@ public final class Draining {
   private static Drain registered(State state, InstanceKey key) {
     Drain found = find(state, key);
     if (found == null) {
-      throw DiscoveryException.unknownInstance(key);
+      throw DiscoveryErrors.unknownInstance(key);
     }
     return found;
   }

@@ -1,10 +1,10 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Change;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
 import java.util.List;
 
 /** What can fail as a whole, so that what it lost is served on. */

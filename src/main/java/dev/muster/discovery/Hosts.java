@@ -1,16 +1,16 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Life;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,8 @@ import org.pcollections.TreePMap;
 /**
  * Takes whole hosts out of traffic: all instances at an address, of all namespaces, those that
  * register there later as well. That a host is maintained is written first; then each instance is
- * told, and whatever registers meanwhile sees it by itself. Futures end as {@link Ledger}'s do.
+ * told, and whatever registers meanwhile sees it by itself. Futures end as {@link
+ * ReplicatedStore}'s do.
  */
 public final class Hosts {
   /** What holds a node for each host that is maintained; its data is why. */
@@ -31,15 +32,15 @@ public final class Hosts {
   /** Instances that are told at a time. */
   private static final int TOLD_AT_ONCE_MAX = 500;
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Verdicts verdicts;
   private final Executor workers;
 
   /**
    * @param workers for looking through all instances, which takes a second for a million
    */
-  public Hosts(Ledger ledger, Verdicts verdicts, Executor workers) {
-    this.ledger = ledger;
+  public Hosts(ReplicatedStore store, Verdicts verdicts, Executor workers) {
+    this.store = store;
     this.verdicts = verdicts;
     this.workers = workers;
   }
@@ -67,12 +68,12 @@ public final class Hosts {
         List.of(
             new Change.Ensure(ALL, Life.persistent()),
             new Change.Put(path, Bytes.utf8(why), TreePMap.empty()));
-    return ledger
+    return store
         .submit(new Command.Transact(List.of(), changes))
         .thenCompose(
             reply -> {
               if (reply instanceof Reply.Refused refused) {
-                DiscoveryException.throwUnlessConflict(refused);
+                DiscoveryErrors.throwUnlessConflict(refused);
                 throw new IllegalStateException(refused.detail());
               }
               Guard mine = new Guard.Modified(path, ((Reply.Done) reply).revision());
@@ -86,19 +87,19 @@ public final class Hosts {
    */
   public CompletableFuture<Told> end(String address) {
     Path path = path(address);
-    return ledger
+    return store
         .submit(new Command.Transact(List.of(), List.of(new Change.Delete(path))))
         .thenCompose(
             reply -> {
               boolean wasThere = reply instanceof Reply.Done;
               if (reply instanceof Reply.Refused refused) {
-                DiscoveryException.throwUnlessConflict(refused);
+                DiscoveryErrors.throwUnlessConflict(refused);
               }
               return tell(path.name(), null, new Guard.Absent(path))
                   .thenApply(
                       told -> {
                         if (!wasThere && told.instances() == 0) {
-                          throw DiscoveryException.unknownHost(address);
+                          throw DiscoveryErrors.unknownHost(address);
                         }
                         return told;
                       });
@@ -112,11 +113,11 @@ public final class Hosts {
    * @param standing holds as long as nobody has begun or ended a maintenance since
    */
   private CompletableFuture<Told> tell(String host, @Nullable String why, Guard standing) {
-    return CompletableFuture.supplyAsync(() -> at(host, why == null, ledger.local()), workers)
+    return CompletableFuture.supplyAsync(() -> at(host, why == null, store.local()), workers)
         .thenCompose(
             found ->
                 tell(found, 0, why, standing)
-                    .thenApply(all -> new Told(host, found.size(), ledger.local().revision())));
+                    .thenApply(all -> new Told(host, found.size(), store.local().revision())));
   }
 
   private CompletableFuture<Void> tell(

@@ -1,8 +1,8 @@
 package dev.muster.discovery;
 
-import dev.muster.core.LimitExceededException;
-import dev.muster.core.Limits;
-import dev.muster.core.PlainText;
+import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.PlainText;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;

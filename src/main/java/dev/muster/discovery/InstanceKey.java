@@ -1,7 +1,7 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Node;
-import dev.muster.core.Path;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
 import java.util.SortedMap;
 
 /** Which instance: its place in the tree. */

@@ -1,6 +1,6 @@
 package dev.muster.discovery;
 
-import dev.muster.selector.Labels;
+import dev.muster.format.selector.Labels;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,9 +1,9 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Feature;
-import dev.muster.core.LimitExceededException;
-import dev.muster.core.Limits;
-import dev.muster.core.State;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.State;
 
 /**
  * The configurable limits of a registration. They apply to writes only, so lowering one never makes

@@ -2,17 +2,17 @@ package dev.muster.discovery;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.RetryLoop;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.RetryLoop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -67,21 +67,21 @@ public final class InstanceOverrides {
    * lease, health and drain. It may be absent, but its service must exist.
    */
   public static CompletableFuture<Long> edit(
-      Ledger ledger, InstanceLimits limits, InstanceKey key, Edit edit) {
+      ReplicatedStore store, InstanceLimits limits, InstanceKey key, Edit edit) {
     return RetryLoop.run(
         DiscoveryLimits.ATTEMPTS_MAX,
-        () -> DiscoveryException.contention(key),
-        () -> tryEdit(ledger, limits, key, edit));
+        () -> DiscoveryErrors.contention(key),
+        () -> tryEdit(store, limits, key, edit));
   }
 
   private static CompletableFuture<@Nullable Long> tryEdit(
-      Ledger ledger, InstanceLimits limits, InstanceKey key, Edit edit) {
-    State state = ledger.local();
+      ReplicatedStore store, InstanceLimits limits, InstanceKey key, Edit edit) {
+    State state = store.local();
     if (state.tree().find(key.servicePath()) == null) {
       return RetryLoop.retryIfFound(
-          ledger,
+          store,
           fresh -> fresh.tree().find(key.servicePath()) != null,
-          DiscoveryException.unknownInstance(key));
+          DiscoveryErrors.unknownInstance(key));
     }
     Map<String, String> previous = find(state, key);
     Map<String, String> override = edit.change(previous);
@@ -97,7 +97,7 @@ public final class InstanceOverrides {
     }
     changes.add(new Change.Ensure(ALL, Life.persistent()));
     changes.add(new Change.Put(path(key), encode(override), Change.attributes(Map.of())));
-    return ledger
+    return store
         .submit(
             new Command.Transact(
                 List.of(unchanged(state, key.path()), unchanged(state, path(key))), changes))
@@ -106,7 +106,7 @@ public final class InstanceOverrides {
               if (reply instanceof Reply.Done done) {
                 return done.revision();
               }
-              DiscoveryException.throwUnlessConflict((Reply.Refused) reply);
+              DiscoveryErrors.throwUnlessConflict((Reply.Refused) reply);
               return null;
             });
   }

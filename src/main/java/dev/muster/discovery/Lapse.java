@@ -1,10 +1,10 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Session;
-import dev.muster.core.State;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Session;
+import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,8 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Node;
-import dev.muster.ledger.Ledger;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Node;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -9,15 +10,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What instances tell of themselves with their heartbeats. Methods return at once, from any thread;
- * futures end as {@link Ledger}'s do, and with {@link DiscoveryException} where the answer is no.
+ * futures end as {@link ReplicatedStore}'s do, and with {@link MusterException} where the answer is
+ * no.
  */
 public final class LeaseReports {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Verdicts verdicts;
   private final LongSupplier clockMillis;
 
-  public LeaseReports(Ledger ledger, Verdicts verdicts, LongSupplier clockMillis) {
-    this.ledger = ledger;
+  public LeaseReports(ReplicatedStore store, Verdicts verdicts, LongSupplier clockMillis) {
+    this.store = store;
     this.verdicts = verdicts;
     this.clockMillis = clockMillis;
   }
@@ -62,13 +64,15 @@ public final class LeaseReports {
                 outcome == Verdicts.Outcome.WRITTEN
                     ? CompletableFuture.completedFuture(outcome)
                     // What it told another node a moment ago may not be here yet.
-                    : ledger.fresh().thenCompose(fresh -> tellOnce(key, told, heldBackMillis)))
+                    : store
+                        .linearizable()
+                        .thenCompose(fresh -> tellOnce(key, told, heldBackMillis)))
         .thenApply(
             outcome ->
                 switch (outcome) {
                   case WRITTEN -> new Heard(heldBackMillis.get() == 0, heldBackMillis.get());
                   case UNCHANGED -> new Heard(false, heldBackMillis.get());
-                  case GONE -> throw DiscoveryException.unknownInstance(key);
+                  case GONE -> throw DiscoveryErrors.unknownInstance(key);
                 });
   }
 
@@ -77,7 +81,7 @@ public final class LeaseReports {
    */
   private CompletableFuture<Verdicts.Outcome> tellOnce(
       InstanceKey key, Told told, AtomicLong heldBackMillis) {
-    Node node = ledger.local().tree().find(key.path());
+    Node node = store.local().tree().find(key.path());
     return node == null
         ? CompletableFuture.completedFuture(Verdicts.Outcome.GONE)
         : verdicts.update(

@@ -1,12 +1,12 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Change;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Session;
-import dev.muster.core.State;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.Ledger;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Session;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -44,7 +44,7 @@ final class LeaseVerdicts {
 
   static final String HEARD_AGAIN = "heartbeats resumed";
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Verdicts verdicts;
   private final MassFailureGuard guard;
   private final LongSupplier clockMillis;
@@ -59,7 +59,7 @@ final class LeaseVerdicts {
   /** Until when it is looked whether a verdict on a session has come through late. */
   private final Map<Long, Long> doubtful = new HashMap<>();
 
-  private Tenure tenure = new Tenure(0);
+  private LeaderTerm leaderTerm = new LeaderTerm(0);
   private long nowMillis;
   private boolean writing;
   private int writesLeft;
@@ -70,21 +70,21 @@ final class LeaseVerdicts {
    *     threads
    */
   LeaseVerdicts(
-      Ledger ledger,
+      ReplicatedStore store,
       Verdicts verdicts,
       MassFailureGuard guard,
       LongSupplier clockMillis,
       Consumer<Runnable> guarded) {
-    this.ledger = ledger;
+    this.store = store;
     this.verdicts = verdicts;
     this.guard = guard;
     this.clockMillis = clockMillis;
     this.guarded = guarded;
   }
 
-  void begin(Tenure newTenure) {
+  void begin(LeaderTerm newTenure) {
     end();
-    tenure = newTenure;
+    leaderTerm = newTenure;
     nowMillis = 0;
   }
 
@@ -155,7 +155,7 @@ final class LeaseVerdicts {
     if (writing || writesLeft == 0) {
       return;
     }
-    State state = ledger.local();
+    State state = store.local();
     List<CompletableFuture<Integer>> parts = new ArrayList<>();
     Set<Long> sessions = new HashSet<>();
     // However many fall silent, who is heard of again does not wait for all of them.
@@ -167,7 +167,7 @@ final class LeaseVerdicts {
     }
     writing = true;
     writesLeft--;
-    Tenure writtenIn = tenure;
+    LeaderTerm writtenIn = leaderTerm;
     var unused =
         CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
             .whenComplete(
@@ -187,8 +187,8 @@ final class LeaseVerdicts {
   }
 
   /** Goes on at once if that got through; else the next tick does. */
-  private void written(Tenure writtenIn, int changes, Set<Long> unconfirmed) {
-    if (!writtenIn.equals(tenure)) {
+  private void written(LeaderTerm writtenIn, int changes, Set<Long> unconfirmed) {
+    if (!writtenIn.equals(leaderTerm)) {
       return;
     }
     unconfirmed.forEach(session -> doubtful.put(session, nowMillis + DOUBT_MILLIS));
@@ -318,6 +318,6 @@ final class LeaseVerdicts {
   private CompletableFuture<Integer> report(
       List<Change> first, List<Verdicts.Finding> findings, InstanceStatus.@Nullable Kept mark) {
     return verdicts.reportAll(
-        List.of(tenure.fence()), first, findings, status -> status.withKept(mark));
+        List.of(leaderTerm.fence()), first, findings, status -> status.withKept(mark));
   }
 }

@@ -1,11 +1,11 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Session;
-import dev.muster.core.State;
-import dev.muster.duty.Duty;
-import dev.muster.duty.Reprieve;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.Ledger;
+import dev.muster.store.core.Session;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.LeaderTask;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.leader.Reprieve;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A decision holds from the moment it is made; {@link LeaseVerdicts} writes it when there is
  * room for it.
  */
-public final class Leases implements Duty, Reprieve {
+public final class Leases implements LeaderTask, Reprieve {
   /** Lapses that are decided about at a time. */
   static final int DECIDED_AT_ONCE_MAX = 2_048;
 
@@ -34,7 +34,7 @@ public final class Leases implements Duty, Reprieve {
 
   static final long LOOK_MILLIS = 1_000;
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final MassFailureGuard guard;
   private final LeaseVerdicts verdicts;
 
@@ -47,10 +47,10 @@ public final class Leases implements Duty, Reprieve {
   /**
    * @param clockMillis the clock that entries are stamped with
    */
-  public Leases(Ledger ledger, Verdicts verdicts, LongSupplier clockMillis) {
-    this.ledger = ledger;
-    this.guard = new MassFailureGuard(ledger, clockMillis);
-    this.verdicts = new LeaseVerdicts(ledger, verdicts, guard, clockMillis, this::guarded);
+  public Leases(ReplicatedStore store, Verdicts verdicts, LongSupplier clockMillis) {
+    this.store = store;
+    this.guard = new MassFailureGuard(store, clockMillis);
+    this.verdicts = new LeaseVerdicts(store, verdicts, guard, clockMillis, this::guarded);
   }
 
   private synchronized void guarded(Runnable action) {
@@ -58,12 +58,12 @@ public final class Leases implements Duty, Reprieve {
   }
 
   @Override
-  public synchronized void begin(Tenure tenure) {
+  public synchronized void begin(LeaderTerm leaderTerm) {
     forget();
     nowMillis = 0;
     lookedMillis = 0;
-    guard.begin(tenure);
-    verdicts.begin(tenure);
+    guard.begin(leaderTerm);
+    verdicts.begin(leaderTerm);
   }
 
   @Override
@@ -85,7 +85,7 @@ public final class Leases implements Duty, Reprieve {
     Lapse lapse = lapses.get(session.id());
     verdicts.silent(session.id());
     if (lapse == null) {
-      lapse = Lapse.of(session, ledger.local(), nowMillis);
+      lapse = Lapse.of(session, store.local(), nowMillis);
       if (lapse == null) {
         return 0;
       }
@@ -130,7 +130,7 @@ public final class Leases implements Duty, Reprieve {
   @Override
   public synchronized void tick(long tenureMillis) {
     nowMillis = tenureMillis;
-    State state = ledger.local();
+    State state = store.local();
     if (nowMillis - lookedMillis >= LOOK_MILLIS) {
       lookedMillis = nowMillis;
       guard.look(state, verdicts.pending(), nowMillis).forEach(verdicts::mark);

@@ -1,8 +1,8 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Life;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
 import java.util.Map;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;

@@ -1,13 +1,13 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.Ledger;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -29,24 +29,24 @@ import org.jspecify.annotations.Nullable;
 final class MassFailureGuard {
   private static final Logger LOG = Logger.getLogger(Leases.class);
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final LongSupplier clockMillis;
   private final ZoneCensus census = new ZoneCensus();
   private final Map<FailureDomain, Losses> domains = new HashMap<>();
-  private Tenure tenure = new Tenure(0);
+  private LeaderTerm leaderTerm = new LeaderTerm(0);
 
   /**
    * @param clockMillis the clock that entries are stamped with
    */
-  MassFailureGuard(Ledger ledger, LongSupplier clockMillis) {
-    this.ledger = ledger;
+  MassFailureGuard(ReplicatedStore store, LongSupplier clockMillis) {
+    this.store = store;
     this.clockMillis = clockMillis;
   }
 
-  void begin(Tenure newTenure) {
+  void begin(LeaderTerm newTenure) {
     end();
-    tenure = newTenure;
-    State state = ledger.local();
+    leaderTerm = newTenure;
+    State state = store.local();
     Node zones = state.tree().find(Zones.PROTECTED);
     if (zones != null) {
       zones.children().keySet().forEach(zone -> begin(new FailureDomain.Zone(zone), state));
@@ -308,9 +308,9 @@ final class MassFailureGuard {
   /** Nobody waits: what did not get through is tried again by the next look. */
   private void submit(List<Change> changes, Losses losses, long nowMillis) {
     Path parent = changes.get(0).path().parent();
-    List<Guard> guards = List.of(tenure.fence(), new Guard.Exists(parent));
+    List<Guard> guards = List.of(leaderTerm.fence(), new Guard.Exists(parent));
     losses.written(nowMillis);
-    var unused = ledger.submit(new Command.Transact(guards, changes));
+    var unused = store.submit(new Command.Transact(guards, changes));
   }
 
   /**

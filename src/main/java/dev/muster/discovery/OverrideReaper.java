@@ -1,14 +1,14 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.duty.Duty;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.Ledger;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.LeaderTask;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A leader task that removes the {@link InstanceOverrides} of instances that did not return. */
-public final class OverrideReaper implements Duty {
+public final class OverrideReaper implements LeaderTask {
   /** How long an override outlives its instance, as in Nacos. */
   static final long RETENTION_MILLIS = 60_000;
 
@@ -25,8 +25,8 @@ public final class OverrideReaper implements Duty {
   /** A longer scan continues on the next tick. */
   private static final int TICK_OVERRIDES_MAX = 256;
 
-  private final Ledger ledger;
-  private Tenure tenure = new Tenure(0);
+  private final ReplicatedStore store;
+  private LeaderTerm leaderTerm = new LeaderTerm(0);
   private Iterator<Map.Entry<String, Node>> scan = Collections.emptyIterator();
   private long nextScanMillis;
 
@@ -38,13 +38,13 @@ public final class OverrideReaper implements Duty {
   /** One version of an override whose instance is absent. */
   private record Orphan(String name, long revision) {}
 
-  public OverrideReaper(Ledger ledger) {
-    this.ledger = ledger;
+  public OverrideReaper(ReplicatedStore store) {
+    this.store = store;
   }
 
   @Override
-  public void begin(Tenure newTenure) {
-    tenure = newTenure;
+  public void begin(LeaderTerm newTenure) {
+    leaderTerm = newTenure;
     nextScanMillis = 0;
     end();
   }
@@ -58,7 +58,7 @@ public final class OverrideReaper implements Duty {
 
   @Override
   public void tick(long tenureMillis) {
-    State state = ledger.local();
+    State state = store.local();
     Node all = state.tree().find(InstanceOverrides.ALL);
     if (all != null && !scan.hasNext() && tenureMillis >= nextScanMillis) {
       nextScanMillis = tenureMillis + SCAN_INTERVAL_MILLIS;
@@ -84,10 +84,10 @@ public final class OverrideReaper implements Duty {
   private void remove(Orphan orphan, Path instance) {
     Path path = InstanceOverrides.ALL.child(orphan.name);
     var unused =
-        ledger.submit(
+        store.submit(
             new Command.Transact(
                 List.of(
-                    tenure.fence(),
+                    leaderTerm.fence(),
                     new Guard.Absent(instance),
                     new Guard.Modified(path, orphan.revision)),
                 List.of(new Change.Delete(path))));

@@ -1,6 +1,6 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Limits;
+import dev.muster.store.core.Limits;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ public record Port(String name, int number, @Nullable String protocol) {
 
   /**
    * @throws InvalidInstanceException naming what is wrong within the ports of an instance
-   * @throws dev.muster.core.LimitExceededException if it is no number of a port
+   * @throws dev.muster.store.core.LimitExceededException if it is no number of a port
    */
   public Port {
     if (!NAME.matcher(name).matches()) {

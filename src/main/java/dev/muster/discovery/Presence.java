@@ -1,6 +1,6 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Limits;
+import dev.muster.store.core.Limits;
 import org.jspecify.annotations.Nullable;
 
 /** What an instance's registration lasts as long as. */

@@ -1,29 +1,30 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.RefusedException;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.RejectedException;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * Ends what the guard of mass failures protects, for operators who know better: those that are
  * silent have their grace from then on. Methods return at once, from any thread; futures end as
- * {@link Ledger}'s do, and with {@link DiscoveryException} or {@link RefusedException} where the
- * answer is no.
+ * {@link ReplicatedStore}'s do, and with {@link MusterException} or {@link RejectedException} where
+ * the answer is no.
  */
 public final class Protections {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
 
-  public Protections(Ledger ledger) {
-    this.ledger = ledger;
+  public Protections(ReplicatedStore store) {
+    this.store = store;
   }
 
   /**
@@ -33,14 +34,13 @@ public final class Protections {
    */
   public CompletableFuture<Long> endOfService(String namespace, String service) {
     Path path = Protection.pathOf(InstanceKey.servicePath(namespace, service));
-    return ledger
-        .fresh()
+    return store
+        .linearizable()
         .thenCompose(
             state ->
                 NamespaceNodes.exists(state, namespace)
                     ? end(state, path)
-                    : CompletableFuture.failedFuture(
-                        DiscoveryException.unknownNamespace(namespace)));
+                    : CompletableFuture.failedFuture(DiscoveryErrors.unknownNamespace(namespace)));
   }
 
   /**
@@ -51,7 +51,7 @@ public final class Protections {
    */
   public CompletableFuture<Long> endOfZone(String zone) {
     Path path = new FailureDomain.Zone(Instance.checkPlace("zone", zone)).guard();
-    return ledger.fresh().thenCompose(state -> end(state, path));
+    return store.linearizable().thenCompose(state -> end(state, path));
   }
 
   private CompletableFuture<Long> end(State state, Path path) {
@@ -59,7 +59,7 @@ public final class Protections {
     if (node == null) {
       return CompletableFuture.completedFuture(state.revision());
     }
-    return ledger
+    return store
         .submit(
             new Command.Transact(
                 List.of(new Guard.Created(path, node.stat().createdRevision())),
@@ -70,8 +70,8 @@ public final class Protections {
                 return done.revision();
               }
               return switch (((Reply.Refused) reply).why()) {
-                case NO_NODE, REVISION_CONFLICT -> ledger.local().revision(); // it has just ended
-                default -> throw new RefusedException((Reply.Refused) reply);
+                case NO_NODE, REVISION_CONFLICT -> store.local().revision(); // it has just ended
+                default -> throw new RejectedException((Reply.Refused) reply);
               };
             });
   }

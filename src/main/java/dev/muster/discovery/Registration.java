@@ -1,12 +1,12 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Feature;
-import dev.muster.core.Guard;
-import dev.muster.core.Node;
-import dev.muster.core.Session;
-import dev.muster.core.State;
-import dev.muster.discovery.check.CheckSpec;
-import dev.muster.discovery.check.StoredChecks;
+import dev.muster.discovery.health.check.CheckSpec;
+import dev.muster.discovery.health.check.StoredChecks;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Session;
+import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

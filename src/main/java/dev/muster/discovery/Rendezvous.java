@@ -1,6 +1,6 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Bytes;
+import dev.muster.store.core.Bytes;
 
 /**
  * Rendezvous hashing (highest random weight; Thaler and Ravishankar, "Using name-based mappings to

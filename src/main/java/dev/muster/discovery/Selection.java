@@ -1,7 +1,7 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Node;
-import dev.muster.selector.Selector;
+import dev.muster.format.selector.Selector;
+import dev.muster.store.core.Node;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -8,11 +8,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.muster.core.Bytes;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
-import dev.muster.selector.Selector;
-import dev.muster.selector.SelectorException;
+import dev.muster.format.selector.Selector;
+import dev.muster.format.selector.SelectorException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -68,7 +68,7 @@ public record ServiceSettings(
 
   /**
    * @throws InvalidInstanceException naming the field that is wrong
-   * @throws dev.muster.core.LimitExceededException naming the limit
+   * @throws dev.muster.store.core.LimitExceededException naming the limit
    */
   public ServiceSettings {
     Texts.checkPlain("owner", owner);

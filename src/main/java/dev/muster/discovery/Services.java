@@ -1,17 +1,18 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.RetryLoop;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.RetryLoop;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
@@ -19,19 +20,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sets what holds for services as a whole. A service exists as long as something is set for it or
- * it has instances. Methods return at once, from any thread; futures end as {@link Ledger}'s do,
- * and with {@link DiscoveryException} or {@link dev.muster.ledger.RefusedException} where the
- * answer is no.
+ * it has instances. Methods return at once, from any thread; futures end as {@link
+ * ReplicatedStore}'s do, and with {@link MusterException} or {@link
+ * dev.muster.store.replicated.RefusedException} where the answer is no.
  */
 public final class Services {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
 
-  public Services(Ledger ledger) {
-    this.ledger = ledger;
+  public Services(ReplicatedStore store) {
+    this.store = store;
   }
 
   /** The same by way of another ledger, one with fences for example. */
-  public Services over(Ledger other) {
+  public Services over(ReplicatedStore other) {
     return new Services(other);
   }
 
@@ -60,7 +61,7 @@ public final class Services {
     Path path = InstanceKey.servicePath(namespace, service);
     return RetryLoop.run(
         DiscoveryLimits.ATTEMPTS_MAX,
-        () -> DiscoveryException.contention(service),
+        () -> DiscoveryErrors.contention(service),
         () -> changeOnce(namespace, path, demanded, change));
   }
 
@@ -73,7 +74,7 @@ public final class Services {
     Path path = InstanceKey.servicePath(namespace, service);
     return RetryLoop.run(
         DiscoveryLimits.ATTEMPTS_MAX,
-        () -> DiscoveryException.contention(service),
+        () -> DiscoveryErrors.contention(service),
         () -> resetOnce(namespace, service, path.child(ServiceSettings.NODE), demanded));
   }
 
@@ -82,13 +83,13 @@ public final class Services {
       Path service,
       @Nullable Long demanded,
       UnaryOperator<ServiceSettings> change) {
-    State state = ledger.local();
+    State state = store.local();
     Node services = state.tree().find(InstanceKey.namespacePath(namespace));
     if (services == null || !NamespaceNodes.exists(state, namespace)) {
       return RetryLoop.retryIfFound(
-          ledger,
+          store,
           fresh -> NamespaceNodes.exists(fresh, namespace),
-          DiscoveryException.unknownNamespace(namespace));
+          DiscoveryErrors.unknownNamespace(namespace));
     }
     Node node = state.tree().find(service);
     Node before = ServiceSettings.node(node);
@@ -108,7 +109,7 @@ public final class Services {
             ? List.of(
                 new Change.Ensure(service, Life.container()), Change.Create.persistent(path, data))
             : unchanged ? List.of() : List.of(new Change.SetData(path, data));
-    return ledger
+    return store
         .submit(
             new Command.Transact(
                 List.of(new Guard.Exists(NamespaceNodes.path(namespace)), as(path, before)),
@@ -116,7 +117,7 @@ public final class Services {
         .thenApply(
             reply -> {
               if (!(reply instanceof Reply.Done done)) {
-                DiscoveryException.throwUnlessConflict((Reply.Refused) reply);
+                DiscoveryErrors.throwUnlessConflict((Reply.Refused) reply);
                 return null;
               }
               long modified =
@@ -127,22 +128,22 @@ public final class Services {
 
   private CompletableFuture<@Nullable Long> resetOnce(
       String namespace, String service, Path path, @Nullable Long demanded) {
-    Node before = ledger.local().tree().find(path);
+    Node before = store.local().tree().find(path);
     if (before == null) {
       return RetryLoop.retryIfFound(
-          ledger,
+          store,
           fresh -> fresh.tree().find(path) != null,
-          DiscoveryException.unknownService(namespace, service));
+          DiscoveryErrors.unknownService(namespace, service));
     }
     if (isOther(before, demanded)) {
       return conflictIfFresh(path, service, demanded);
     }
-    return ledger
+    return store
         .submit(new Command.Transact(List.of(as(path, before)), List.of(new Change.Delete(path))))
         .thenApply(
             reply -> {
               if (!(reply instanceof Reply.Done done)) {
-                DiscoveryException.throwUnlessConflict((Reply.Refused) reply);
+                DiscoveryErrors.throwUnlessConflict((Reply.Refused) reply);
                 return null;
               }
               return done.revision();
@@ -165,13 +166,13 @@ public final class Services {
 
   private <T> CompletableFuture<@Nullable T> conflictIfFresh(
       Path path, String service, @Nullable Long demanded) {
-    return ledger
-        .fresh()
+    return store
+        .linearizable()
         .thenApply(
             fresh -> {
               Node now = fresh.tree().find(path);
               if (demanded != null && isOther(now, demanded)) {
-                throw DiscoveryException.conflict(
+                throw DiscoveryErrors.conflict(
                     "the configuration of service '" + service + "'", demanded, revision(now));
               }
               return null;

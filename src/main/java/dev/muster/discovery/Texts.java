@@ -1,7 +1,7 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Limits;
-import dev.muster.core.PlainText;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.PlainText;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Collections;

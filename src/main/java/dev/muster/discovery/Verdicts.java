@@ -1,15 +1,15 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.RefusedException;
-import dev.muster.ledger.RetryLoop;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.RejectedException;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.RetryLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,21 +20,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes what was found out about instances. Whoever looks after instances (the leader after their
  * leases, every node after the active checks that it runs) tells it here; only what changes
- * something is written. Methods return at once, from any thread; futures end as {@link Ledger}'s
- * do.
+ * something is written. Methods return at once, from any thread; futures end as {@link
+ * ReplicatedStore}'s do.
  *
  * <p>Each write is guarded by the very registration that was looked at, and by the status that was
  * read: of two that are told at once, the second is worked out again.
  */
 public final class Verdicts {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final LongSupplier clockMillis;
 
   /**
    * @param clockMillis the clock that entries are stamped with, for people to read
    */
-  public Verdicts(Ledger ledger, LongSupplier clockMillis) {
-    this.ledger = ledger;
+  public Verdicts(ReplicatedStore store, LongSupplier clockMillis) {
+    this.store = store;
     this.clockMillis = clockMillis;
   }
 
@@ -88,7 +88,7 @@ public final class Verdicts {
       UnaryOperator<InstanceStatus> change) {
     return RetryLoop.run(
         DiscoveryLimits.ATTEMPTS_MAX,
-        () -> DiscoveryException.contention(key),
+        () -> DiscoveryErrors.contention(key),
         () -> attempt(key, createdRevision, further, change));
   }
 
@@ -97,7 +97,7 @@ public final class Verdicts {
       long createdRevision,
       List<Guard> further,
       UnaryOperator<InstanceStatus> change) {
-    Update update = Update.of(ledger.local(), key, createdRevision, change);
+    Update update = Update.of(store.local(), key, createdRevision, change);
     if (update == null) {
       return CompletableFuture.completedFuture(Outcome.GONE);
     }
@@ -106,7 +106,7 @@ public final class Verdicts {
     }
     List<Guard> guards = new ArrayList<>(update.guards());
     guards.addAll(further);
-    return ledger
+    return store
         .submit(new Command.Transact(guards, List.of(update.change())))
         .thenApply(
             reply -> {
@@ -116,7 +116,7 @@ public final class Verdicts {
               return switch (refused.why()) {
                 case NO_NODE, NODE_EXISTS, REVISION_CONFLICT -> Outcome.GONE;
                 case VERSION_CONFLICT -> null;
-                default -> throw new RefusedException(refused);
+                default -> throw new RejectedException(refused);
               };
             });
   }
@@ -136,7 +136,7 @@ public final class Verdicts {
       List<Change> further,
       List<Finding> findings,
       @Nullable UnaryOperator<InstanceStatus> alongside) {
-    State state = ledger.local();
+    State state = store.local();
     long now = clockMillis.getAsLong();
     List<CompletableFuture<Integer>> parts = new ArrayList<>();
     List<Guard> guards = new ArrayList<>(fences);
@@ -169,7 +169,7 @@ public final class Verdicts {
   }
 
   private CompletableFuture<Integer> submit(List<Guard> guards, List<Change> changes) {
-    return ledger
+    return store
         .submit(new Command.Transact(guards, changes))
         .thenApply(reply -> reply instanceof Reply.Done ? changes.size() : 0);
   }

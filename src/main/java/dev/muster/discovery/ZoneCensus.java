@@ -1,8 +1,8 @@
 package dev.muster.discovery;
 
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;

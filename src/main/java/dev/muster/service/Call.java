@@ -6,10 +6,11 @@ import dev.muster.access.Verb;
 import dev.muster.audit.Act;
 import dev.muster.config.item.Publication;
 import dev.muster.coordination.sync.Fence;
-import dev.muster.coordination.sync.FencedLedger;
+import dev.muster.coordination.sync.FencedStore;
 import dev.muster.coordination.sync.SyncKey;
-import dev.muster.ledger.Ledger;
-import dev.muster.memory.Account;
+import dev.muster.error.MusterException;
+import dev.muster.store.memory.Account;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.List;
@@ -94,7 +95,7 @@ public final class Call {
   }
 
   /** Audits a request that failed before it reached a service. Does nothing if it reached one. */
-  public Uni<Void> reject(Action action, ServiceException error) {
+  public Uni<Void> reject(Action action, MusterException error) {
     return operation == null ? perform(action).auditFailure(error) : Uni.createFrom().voidItem();
   }
 
@@ -155,13 +156,13 @@ public final class Call {
   }
 
   /** Returns the writer itself or, if the call has fencing tokens, a copy that checks them. */
-  public <T> T fenced(T writer, Function<Ledger, T> copy) {
+  public <T> T fenced(T writer, Function<ReplicatedStore, T> copy) {
     for (Fence fence : fences) {
       // The outcome would disclose who holds the lock.
       SyncKey lock = fence.key();
       require(null, Addresses.namespace(lock.namespace(), lock.kind().collection(), lock.name()));
     }
-    return fences.isEmpty() ? writer : copy.apply(new FencedLedger(policy.ledger(), fences));
+    return fences.isEmpty() ? writer : copy.apply(new FencedStore(policy.store(), fences));
   }
 
   /** Returns the author to store with a change, such as {@code ann via deploy-token}. */

@@ -2,7 +2,7 @@ package dev.muster.service;
 
 import dev.muster.access.Identity;
 import dev.muster.config.rollout.Audience;
-import dev.muster.subscriber.ClientIdentity;
+import dev.muster.subscription.ClientIdentity;
 import io.netty.util.NetUtil;
 import java.util.HexFormat;
 import java.util.List;

@@ -1,5 +1,7 @@
 package dev.muster.service;
 
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import io.smallrye.mutiny.Uni;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,7 +25,7 @@ public final class ConcurrencyLimit {
   /** Runs the work, and releases its permit once however it ends. */
   public <T> Uni<T> run(Supplier<Uni<T>> work) {
     if (!free.tryAcquire()) {
-      throw new ServiceException(code, detail).header("Retry-After", "1");
+      throw new MusterException(code, detail).header("Retry-After", "1");
     }
     // The callback runs a second time if the subscriber cancels after the work has ended.
     AtomicInteger held = new AtomicInteger(1);

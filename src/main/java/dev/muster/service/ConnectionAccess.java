@@ -4,7 +4,8 @@ import dev.muster.access.AccessNodes;
 import dev.muster.access.Address;
 import dev.muster.access.Identity;
 import dev.muster.access.Rights;
-import dev.muster.core.Node;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Node;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,7 @@ public final class ConnectionAccess {
   /** What the credentials meant at one version of the access data. */
   private record Resolved(@Nullable Node accessData, boolean valid, Identity who, Rights rights) {}
 
-  /** Authenticates a connection. The supplier throws a {@link ServiceException} once revoked. */
+  /** Authenticates a connection. The supplier throws a {@link MusterException} once revoked. */
   public ConnectionAccess(Policy policy, String address, Supplier<Identity> credentials) {
     this.policy = policy;
     this.address = address;
@@ -44,12 +45,12 @@ public final class ConnectionAccess {
   }
 
   /** Returns the error for a permission that {@link #rights} do not include. */
-  public ServiceException denial(Permission missing) {
+  public MusterException denial(Permission missing) {
     return policy.denial(identity(), missing);
   }
 
   /** Audits a failed request without waiting for the write, which would stall the connection. */
-  public void audit(Action action, Address subject, ServiceException error) {
+  public void audit(Action action, Address subject, MusterException error) {
     new Call(policy, Caller.at(address, ""))
         .authenticate(this::identity)
         .about(subject)
@@ -72,12 +73,12 @@ public final class ConnectionAccess {
     try {
       Identity who = credentials.get();
       return new Resolved(version, true, who, policy.rights(who));
-    } catch (ServiceException revoked) {
+    } catch (MusterException revoked) {
       return new Resolved(version, false, Caller.UNAUTHENTICATED, Rights.NONE);
     }
   }
 
   private @Nullable Node accessData() {
-    return policy.ledger().local().tree().find(AccessNodes.PATH);
+    return policy.store().local().tree().find(AccessNodes.PATH);
   }
 }

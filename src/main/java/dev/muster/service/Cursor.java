@@ -1,6 +1,8 @@
 package dev.muster.service;
 
-import dev.muster.core.PlainText;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.PlainText;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -102,8 +104,8 @@ public final class Cursor {
     return after.length() + ":" + after + listing;
   }
 
-  public static ServiceException foreign() {
-    return new ServiceException(
+  public static MusterException foreign() {
+    return new MusterException(
             ErrorCode.INVALID_CURSOR,
             "The cursor does not belong to this listing. Use 'next' from the previous page, and"
                 + " change no parameter other than 'limit'.")

@@ -1,24 +1,21 @@
 package dev.muster.service;
 
-import dev.muster.core.InvalidPathException;
-import dev.muster.core.LimitExceededException;
-import dev.muster.core.Refusal;
-import dev.muster.core.Reply;
-import dev.muster.ledger.UnavailableException;
-import dev.muster.watch.TooManyWaitersException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.InvalidPathException;
+import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.core.Refusal;
+import dev.muster.store.core.Reply;
+import dev.muster.store.replicated.RejectedException;
+import dev.muster.store.replicated.UnavailableException;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import org.jboss.logging.Logger;
 
-/** Converts any failure to a {@link ServiceException}. */
+/** Converts any failure to a {@link MusterException}. */
 public final class Errors {
   private static final Logger LOG = Logger.getLogger(Errors.class);
-
-  /** The detail that says whether a write that timed out may have been applied. */
-  public static final String OUTCOME = "outcome";
-
-  public static final String NOT_DONE = "not-done";
 
   private Errors() {}
 
@@ -47,59 +44,55 @@ public final class Errors {
     };
   }
 
-  public static ServiceException of(Reply.Refused refused) {
+  public static MusterException of(Reply.Refused refused) {
     return of(code(refused.why()), refused);
   }
 
   /** Converts a rejection with a more specific code, such as {@code unknown-item}. */
-  public static ServiceException of(ErrorCode code, Reply.Refused refused) {
-    ServiceException problem = new ServiceException(code, refused.detail());
+  public static MusterException of(ErrorCode code, Reply.Refused refused) {
+    MusterException problem = new MusterException(code, refused.detail());
     if (code == ErrorCode.TOO_MANY_SESSIONS) {
       problem.header("Retry-After", "1");
     }
-    return refused.actual() < 0 ? problem : problem.with("actual", refused.actual());
+    return problem.withActual(refused.actual());
   }
 
   /** Converts a failure. An unexpected one is logged with an id that the client also gets. */
-  public static ServiceException of(Throwable failure) {
+  public static MusterException of(Throwable failure) {
     Throwable error = failure;
     while (error instanceof CompletionException && error.getCause() != null) {
       error = error.getCause();
     }
-    if (error instanceof ServiceException problem) {
+    if (error instanceof MusterException problem) {
       return problem;
     }
     if (error instanceof LimitExceededException limit) {
       return exceeded(limit);
     }
     if (error instanceof InvalidPathException path) {
-      return new ServiceException(ErrorCode.INVALID_PATH, String.valueOf(path.getMessage()));
+      return new MusterException(ErrorCode.INVALID_PATH, String.valueOf(path.getMessage()));
     }
     if (error instanceof UnavailableException unavailable) {
-      return new ServiceException(ErrorCode.UNAVAILABLE, String.valueOf(unavailable.getMessage()))
-          .with(OUTCOME, unavailable.outcome().name().toLowerCase(Locale.ROOT).replace('_', '-'))
+      return new MusterException(ErrorCode.UNAVAILABLE, String.valueOf(unavailable.getMessage()))
+          .with(
+              MusterException.OUTCOME,
+              unavailable.outcome().name().toLowerCase(Locale.ROOT).replace('_', '-'))
           .header("Retry-After", "1");
     }
-    if (error instanceof TooManyWaitersException waiters) {
-      return new ServiceException(ErrorCode.TOO_MANY_WATCHERS, String.valueOf(waiters.getMessage()))
-          .with("max", waiters.waitersMax())
-          .header("Retry-After", "1");
-    }
-    ServiceException ofService = DomainErrors.of(error);
-    if (ofService != null) {
-      return ofService;
+    if (error instanceof RejectedException refused) {
+      return of(refused.refused());
     }
     String id = UUID.randomUUID().toString();
     LOG.errorf(error, "Request failed unexpectedly, error id %s", id);
-    return new ServiceException(
+    return new MusterException(
             ErrorCode.INTERNAL_ERROR,
             "An unexpected error occurred. Search this node's log for the error id.")
         .with("id", id);
   }
 
-  private static ServiceException exceeded(LimitExceededException limit) {
-    ServiceException problem =
-        new ServiceException(ErrorCode.LIMIT_EXCEEDED, String.valueOf(limit.getMessage()))
+  private static MusterException exceeded(LimitExceededException limit) {
+    MusterException problem =
+        new MusterException(ErrorCode.LIMIT_EXCEEDED, String.valueOf(limit.getMessage()))
             .with("limit", limit.limit())
             .with("value", limit.value())
             .with("max", limit.max());

@@ -1,7 +1,9 @@
 package dev.muster.service;
 
-import dev.muster.core.State;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 
 /** Validates the namespace that a call names. */
 public final class NamespaceChecks {
@@ -9,7 +11,7 @@ public final class NamespaceChecks {
 
   public static String requireName(String name) {
     if (!NamespaceNodes.isName(name)) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.INVALID_NAME, "A namespace name must be " + NamespaceNodes.NAME_RULE + ".");
     }
     return name;
@@ -17,12 +19,12 @@ public final class NamespaceChecks {
 
   public static void requireExists(State state, String name) {
     if (!NamespaceNodes.exists(state, name)) {
-      throw unknown(name).at(state);
+      throw unknown(name).at(state.revision());
     }
   }
 
-  public static ServiceException unknown(String name) {
-    return new ServiceException(
+  public static MusterException unknown(String name) {
+    return new MusterException(
         ErrorCode.UNKNOWN_NAMESPACE, "Namespace '" + name + "' does not exist. Create it first.");
   }
 }

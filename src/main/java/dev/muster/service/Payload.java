@@ -1,6 +1,6 @@
 package dev.muster.service;
 
-import dev.muster.core.Bytes;
+import dev.muster.store.core.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;

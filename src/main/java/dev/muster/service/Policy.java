@@ -7,7 +7,9 @@ import dev.muster.access.Identity;
 import dev.muster.access.Rights;
 import dev.muster.access.Verb;
 import dev.muster.audit.Journal;
-import dev.muster.ledger.Ledger;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.replicated.ReplicatedStore;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -18,13 +20,14 @@ import org.jspecify.annotations.Nullable;
 public class Policy {
   private static final int NAMES_LISTED_MAX = 20;
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Authority authority;
   private final RateLimits rateLimits;
   private final Journal journal;
 
-  public Policy(Ledger ledger, Authority authority, RateLimits rateLimits, Journal journal) {
-    this.ledger = ledger;
+  public Policy(
+      ReplicatedStore store, Authority authority, RateLimits rateLimits, Journal journal) {
+    this.store = store;
     this.authority = authority;
     this.rateLimits = rateLimits;
     this.journal = journal;
@@ -36,8 +39,8 @@ public class Policy {
     }
     Verb verb = permission.verb();
     return verb == null
-        ? authority.reaches(ledger.local(), who, permission.on())
-        : authority.may(ledger.local(), who, verb, permission.on());
+        ? authority.reaches(store.local(), who, permission.on())
+        : authority.may(store.local(), who, verb, permission.on());
   }
 
   void require(Identity who, Permission permission) {
@@ -46,9 +49,9 @@ public class Policy {
     }
   }
 
-  ServiceException denial(Identity who, Permission permission) {
+  MusterException denial(Identity who, Permission permission) {
     Verb verb = permission.verb();
-    return new ServiceException(ErrorCode.NOT_ALLOWED, explainDenial(who, verb, permission.on()))
+    return new MusterException(ErrorCode.NOT_ALLOWED, explainDenial(who, verb, permission.on()))
         .with("verb", verb == null ? "anything" : verb.text())
         .with("on", permission.on().toString());
   }
@@ -66,22 +69,22 @@ public class Policy {
     return verb == null
         ? "'%s' has no permissions on %s.".formatted(who.name(), on)
         : "Permission denied for '%s'. %s"
-            .formatted(who.name(), authority.explain(ledger.local(), who, verb, on).why());
+            .formatted(who.name(), authority.explain(store.local(), who, verb, on).why());
   }
 
   Rights rights(Identity who) {
-    return authority.rights(ledger.local(), who);
+    return authority.rights(store.local(), who);
   }
 
   void checkRateLimit(Caller caller, Action action, Address on) {
-    rateLimits.check(ledger.local(), caller, action, on);
+    rateLimits.check(store.local(), caller, action, on);
   }
 
   Journal journal() {
     return journal;
   }
 
-  Ledger ledger() {
-    return ledger;
+  ReplicatedStore store() {
+    return store;
   }
 }

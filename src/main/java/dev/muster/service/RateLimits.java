@@ -9,9 +9,11 @@ import dev.muster.access.ClusterSettings;
 import dev.muster.access.Identity;
 import dev.muster.access.Rate;
 import dev.muster.access.RateLimiter;
-import dev.muster.core.State;
-import dev.muster.memory.Heap;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.State;
+import dev.muster.store.memory.Heap;
+import dev.muster.store.namespace.NamespaceNodes;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.inject.Singleton;
@@ -77,7 +79,7 @@ public class RateLimits {
     if (recentlyLogged.asMap().putIfAbsent(List.of(rate, key), true) == null) {
       LOG.warn(detail);
     }
-    throw new ServiceException(
+    throw new MusterException(
             ErrorCode.TOO_MANY_REQUESTS,
             detail + ". Send fewer requests or raise the limit at /api/v1/cluster/settings.")
         .with("limit", rate.text())

@@ -1,6 +1,6 @@
 package dev.muster.service;
 
-import dev.muster.core.Limits;
+import dev.muster.store.core.Limits;
 
 /** Request limits, in addition to the tree's own {@link Limits}. */
 public final class RequestLimits {

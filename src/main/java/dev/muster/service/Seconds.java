@@ -1,7 +1,7 @@
 package dev.muster.service;
 
-import dev.muster.core.LimitExceededException;
-import dev.muster.core.Limits;
+import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.core.Limits;
 import java.math.BigDecimal;
 
 /** TTLs in JSON are in seconds, with decimals only if another protocol set milliseconds. */

@@ -5,6 +5,8 @@ import dev.muster.access.Identity;
 import dev.muster.access.Verb;
 import dev.muster.audit.Attempt;
 import dev.muster.audit.Outcome;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import io.smallrye.mutiny.Uni;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,7 +51,7 @@ public final class ServiceOperation {
 
   /**
    * Runs the work if the caller is allowed to. The result is held back until its audit event is
-   * written. Every failure is a {@link ServiceException}.
+   * written. Every failure is a {@link MusterException}.
    */
   public <T> Uni<Versioned<T>> run(Supplier<Uni<Versioned<T>>> work) {
     Uni<Versioned<T>> result =
@@ -97,11 +99,11 @@ public final class ServiceOperation {
     return audit(recorded, Outcome.DONE, null, Math.max(0, result.revision())).replaceWith(result);
   }
 
-  private <T> Uni<T> fail(ServiceException error) {
+  private <T> Uni<T> fail(MusterException error) {
     return auditFailure(error).replaceWith(Uni.createFrom().<T>failure(error));
   }
 
-  Uni<Void> auditFailure(ServiceException error) {
+  Uni<Void> auditFailure(MusterException error) {
     Outcome outcome = outcome(error);
     // Every browser sends a request without credentials before it signs in.
     boolean denied = outcome == Outcome.REFUSED && error.code() != ErrorCode.TOKEN_NEEDED;
@@ -110,11 +112,11 @@ public final class ServiceOperation {
         : Uni.createFrom().voidItem();
   }
 
-  private static Outcome outcome(ServiceException error) {
+  private static Outcome outcome(MusterException error) {
     return switch (error.code()) {
       case INTERNAL_ERROR, INCOMPLETE_TRANSFER -> Outcome.UNKNOWN;
       case UNAVAILABLE ->
-          Errors.NOT_DONE.equals(error.members().get(Errors.OUTCOME))
+          MusterException.NOT_DONE.equals(error.members().get(MusterException.OUTCOME))
               ? Outcome.FAILED
               : Outcome.UNKNOWN;
       default -> error.status() == 401 || error.status() == 403 ? Outcome.REFUSED : Outcome.FAILED;
@@ -122,7 +124,7 @@ public final class ServiceOperation {
   }
 
   private Uni<Void> audit(
-      Action recorded, Outcome outcome, @Nullable ServiceException error, long revision) {
+      Action recorded, Outcome outcome, @Nullable MusterException error, long revision) {
     Caller caller = call.caller();
     if (audited.getAndSet(true) || !policy.journal().admits(outcome, caller.address())) {
       return Uni.createFrom().voidItem();

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.LimitExceededException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.LimitExceededException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,8 +49,8 @@ class AddressTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "namespaces/shop", "//", "/a/", "/a//b", "/a\nb", "/a\u0000"})
   void whatIsNoAddressIsRefused(String text) {
-    AccessException refused = assertThrows(AccessException.class, () -> Address.parse(text));
-    assertEquals(AccessException.Reason.INVALID_ADDRESS, refused.reason());
+    MusterException refused = assertThrows(MusterException.class, () -> Address.parse(text));
+    assertEquals(ErrorCode.INVALID_FIELD, refused.code());
   }
 
   @Test

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.audit.Act;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Precondition;
-import dev.muster.ledger.Steps;
-import dev.muster.ledger.Turns;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.Turns;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -19,13 +21,13 @@ class RateLimiterTest {
   private static final Act ACT = new Act("test", "cluster/settings", "jane", "", "", Map.of());
   private static final Precondition ANY = new Precondition.None();
 
-  private final LocalLedger ledger = new LocalLedger();
-  private final ClusterSettings settings = new ClusterSettings(new Steps(ledger, new Turns()));
+  private final LocalStore store = new LocalStore();
+  private final ClusterSettings settings = new ClusterSettings(new Steps(store, new Turns()));
   private final RateLimiter limiter = new RateLimiter();
 
   @AfterEach
   void close() {
-    ledger.close();
+    store.close();
   }
 
   private long set(Rate rate, long perSecond, Precondition precondition) {
@@ -37,7 +39,7 @@ class RateLimiterTest {
   /** Asks until there is no room. */
   private long taken(Rate rate, String name) {
     for (long taken = 0; taken < 10_000; taken++) {
-      if (limiter.take(ledger.local(), rate, name) > 0) {
+      if (limiter.take(store.local(), rate, name) > 0) {
         return taken;
       }
     }
@@ -53,8 +55,8 @@ class RateLimiterTest {
     long taken = taken(Rate.IDENTITY_WRITES, "loop");
     long back = 10 * (1 + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun));
     assertTrue(taken >= burst && taken <= burst + back, taken + " with " + back);
-    assertEquals(0, limiter.take(ledger.local(), Rate.IDENTITY_WRITES, "other"));
-    assertEquals(0, limiter.take(ledger.local(), Rate.IDENTITY_READS, "loop"));
+    assertEquals(0, limiter.take(store.local(), Rate.IDENTITY_WRITES, "other"));
+    assertEquals(0, limiter.take(store.local(), Rate.IDENTITY_READS, "loop"));
   }
 
   @Test
@@ -64,10 +66,10 @@ class RateLimiterTest {
 
     set(Rate.IDENTITY_READS, 1_000, ANY);
     assertTrue(taken(Rate.IDENTITY_READS, "ci") >= 10_000);
-    assertEquals(1_000, ClusterSettings.perSecond(ledger.local(), Rate.IDENTITY_READS));
+    assertEquals(1_000, ClusterSettings.perSecond(store.local(), Rate.IDENTITY_READS));
     assertEquals(
         Rate.NAMESPACE_READS.perSecondDefault(),
-        ClusterSettings.perSecond(ledger.local(), Rate.NAMESPACE_READS));
+        ClusterSettings.perSecond(store.local(), Rate.NAMESPACE_READS));
   }
 
   @Test
@@ -80,9 +82,9 @@ class RateLimiterTest {
             CompletionException.class,
             () -> set(Rate.IDENTITY_READS, 3, new Precondition.Modified(seen)));
 
-    AccessException conflict = (AccessException) second.getCause();
-    assertEquals(AccessException.Reason.REVISION_CONFLICT, conflict.reason());
-    assertEquals(first, conflict.actual());
-    assertEquals(2, ClusterSettings.perSecond(ledger.local(), Rate.IDENTITY_READS));
+    MusterException conflict = (MusterException) second.getCause();
+    assertEquals(ErrorCode.REVISION_CONFLICT, conflict.code());
+    assertEquals(first, conflict.member("actual"));
+    assertEquals(2, ClusterSettings.perSecond(store.local(), Rate.IDENTITY_READS));
   }
 }

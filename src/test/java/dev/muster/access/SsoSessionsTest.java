@@ -3,9 +3,9 @@ package dev.muster.access;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Steps;
-import dev.muster.ledger.Turns;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.Turns;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,12 +13,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class SsoSessionsTest {
-  private final LocalLedger ledger = new LocalLedger();
-  private final SsoSessions sessions = new SsoSessions(new Steps(ledger, new Turns()));
+  private final LocalStore store = new LocalStore();
+  private final SsoSessions sessions = new SsoSessions(new Steps(store, new Turns()));
 
   @AfterEach
   void close() {
-    ledger.close();
+    store.close();
   }
 
   private String put(String secret, String content) {
@@ -34,12 +34,12 @@ class SsoSessionsTest {
             .limit(AccessLimits.SIGN_INS_OF_USER_MAX)
             .toList();
     put(secrets.get(0), "refreshed");
-    assertEquals("first", SsoSessions.find(ledger.local(), secrets.get(1)));
+    assertEquals("first", SsoSessions.find(store.local(), secrets.get(1)));
 
     put(sessions.newSecret("jane"), "one more");
-    assertEquals("refreshed", SsoSessions.find(ledger.local(), secrets.get(0)));
-    assertNull(SsoSessions.find(ledger.local(), secrets.get(1)));
-    assertEquals("first", SsoSessions.find(ledger.local(), secrets.get(2)));
-    assertEquals("other", SsoSessions.find(ledger.local(), other));
+    assertEquals("refreshed", SsoSessions.find(store.local(), secrets.get(0)));
+    assertNull(SsoSessions.find(store.local(), secrets.get(1)));
+    assertEquals("first", SsoSessions.find(store.local(), secrets.get(2)));
+    assertEquals("other", SsoSessions.find(store.local(), other));
   }
 }

@@ -10,11 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.audit.Act;
 import dev.muster.audit.AuditTrail;
-import dev.muster.core.Node;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Precondition;
-import dev.muster.ledger.Steps;
-import dev.muster.ledger.Turns;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Node;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.Turns;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -33,16 +35,16 @@ class TokensTest {
   private static final Precondition ANY = new Precondition.None();
   private static final long DAY = 24L * 60 * 60 * 1_000;
 
-  private final LocalLedger ledger = new LocalLedger();
-  private final Steps steps = new Steps(ledger, new Turns());
+  private final LocalStore store = new LocalStore();
+  private final Steps steps = new Steps(store, new Turns());
   private long now = 1_000_000;
-  private final Tokens tokens = new Tokens(ledger, steps, () -> now);
+  private final Tokens tokens = new Tokens(store, steps, () -> now);
   private final Roles roles = new Roles(steps);
   private final Authority authority = new Authority();
 
   @AfterEach
   void close() {
-    ledger.close();
+    store.close();
   }
 
   private static <T> T get(CompletableFuture<T> future) {
@@ -62,8 +64,8 @@ class TokensTest {
     return get(tokens.create(new Tokens.Wish(name, List.of(of), seconds), ACT)).text();
   }
 
-  private static void refused(AccessException.Reason reason, Runnable what) {
-    assertEquals(reason, assertThrows(AccessException.class, what::run).reason());
+  private static void refused(ErrorCode reason, Runnable what) {
+    assertEquals(reason, assertThrows(MusterException.class, what::run).code());
   }
 
   @Test
@@ -85,7 +87,7 @@ class TokensTest {
     String random = created.text().substring("muster_ci_".length());
     assertEquals(40, random.length());
     assertFalse(created.toString().contains(random));
-    List<Node> nodes = new ArrayList<>(List.of(ledger.local().tree().root()));
+    List<Node> nodes = new ArrayList<>(List.of(store.local().tree().root()));
     for (int i = 0; i < nodes.size(); i++) {
       Node node = nodes.get(i);
       assertFalse(node.attributes().toString().contains(random));
@@ -93,7 +95,7 @@ class TokensTest {
       nodes.addAll(node.children().values());
     }
     assertTrue(nodes.size() > 5);
-    assertEquals(ACT, AuditTrail.newest(ledger.local(), "", 1).get(0).act());
+    assertEquals(ACT, AuditTrail.newest(store.local(), "", 1).get(0).act());
   }
 
   @ParameterizedTest
@@ -110,7 +112,7 @@ class TokensTest {
       })
   void othersAreNobodys(String text) {
     create("ci", null);
-    refused(AccessException.Reason.INVALID_TOKEN, () -> tokens.authenticate(text));
+    refused(ErrorCode.INVALID_TOKEN, () -> tokens.authenticate(text));
   }
 
   @Test
@@ -118,22 +120,22 @@ class TokensTest {
     String deleted = create("deleted", null);
     String expiring = create("expiring", 60L);
     get(tokens.delete("deleted", ACT));
-    refused(AccessException.Reason.INVALID_TOKEN, () -> tokens.authenticate(deleted));
-    refused(AccessException.Reason.UNKNOWN_TOKEN, () -> get(tokens.delete("deleted", ACT)));
+    refused(ErrorCode.INVALID_TOKEN, () -> tokens.authenticate(deleted));
+    refused(ErrorCode.UNKNOWN_TOKEN, () -> get(tokens.delete("deleted", ACT)));
 
     now += 59_999;
     assertEquals("expiring", tokens.authenticate(expiring).name());
     now += 1;
-    refused(AccessException.Reason.INVALID_TOKEN, () -> tokens.authenticate(expiring));
+    refused(ErrorCode.INVALID_TOKEN, () -> tokens.authenticate(expiring));
 
     create("next", null);
-    assertNotNull(Tokens.find(ledger.local(), "expiring"), "told of for a while");
+    assertNotNull(Tokens.find(store.local(), "expiring"), "told of for a while");
     now += 31 * DAY;
     create("last", null);
-    refused(AccessException.Reason.UNKNOWN_TOKEN, () -> Tokens.find(ledger.local(), "expiring"));
+    refused(ErrorCode.UNKNOWN_TOKEN, () -> Tokens.find(store.local(), "expiring"));
     assertEquals(
         List.of("last", "next"),
-        Tokens.page(ledger.local(), "", 10).stream().map(Token::name).toList());
+        Tokens.page(store.local(), "", 10).stream().map(Token::name).toList());
   }
 
   @Test
@@ -141,11 +143,11 @@ class TokensTest {
     String text = create("ci", null);
     tokens.authenticate(text);
     awaitUse(now);
-    long revision = ledger.local().revision();
+    long revision = store.local().revision();
     now += AccessLimits.LAST_USED_MILLIS - 1;
     tokens.authenticate(text);
     create("other", null); // behind whatever would have been noted
-    assertEquals(revision + 1, ledger.local().revision());
+    assertEquals(revision + 1, store.local().revision());
     now += 1;
     tokens.authenticate(text);
     awaitUse(now);
@@ -153,7 +155,7 @@ class TokensTest {
 
   private void awaitUse(long millis) {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (!Long.valueOf(millis).equals(Tokens.find(ledger.local(), "ci").lastUsedMillis())) {
+    while (!Long.valueOf(millis).equals(Tokens.find(store.local(), "ci").lastUsedMillis())) {
       assertTrue(System.nanoTime() < deadline, "its use is noted");
       Thread.onSpinWait();
     }
@@ -169,7 +171,7 @@ class TokensTest {
     assertFalse(get(tokens.createFirst(first, () -> kept.add(first))));
     assertEquals(List.of(first), kept);
     assertEquals(List.of("admin"), tokens.authenticate(first).roles());
-    refused(AccessException.Reason.INVALID_TOKEN, () -> tokens.authenticate(late));
+    refused(ErrorCode.INVALID_TOKEN, () -> tokens.authenticate(late));
 
     get(tokens.delete("admin", ACT));
     assertFalse(get(tokens.createFirst(first, () -> kept.add(first))), "deleted for good");
@@ -178,10 +180,10 @@ class TokensTest {
   @Test
   void namesAndRolesAreChecked() {
     create("ci", null);
-    refused(AccessException.Reason.ALREADY_EXISTS, () -> create("ci", null));
-    refused(AccessException.Reason.UNKNOWN_ROLE, () -> create("x", null, "reader", "none"));
-    refused(AccessException.Reason.INVALID_NAME, () -> create("a/b", null));
-    refused(AccessException.Reason.INVALID_NAME, () -> create("", null));
+    refused(ErrorCode.ALREADY_EXISTS, () -> create("ci", null));
+    refused(ErrorCode.UNKNOWN_ROLE, () -> create("x", null, "reader", "none"));
+    refused(ErrorCode.INVALID_NAME, () -> create("a/b", null));
+    refused(ErrorCode.INVALID_NAME, () -> create("", null));
   }
 
   // ---- roles
@@ -195,32 +197,31 @@ class TokensTest {
     get(roles.put(role("web", Verb.READ, "/namespaces/shop"), ANY, ACT));
     Identity who = tokens.authenticate(create("web-1", null, "web")).identity();
     Address shop = Address.parse("/namespaces/shop/configs/web");
-    assertTrue(authority.may(ledger.local(), who, Verb.READ, shop));
-    assertFalse(authority.may(ledger.local(), who, Verb.PUBLISH, shop));
+    assertTrue(authority.may(store.local(), who, Verb.READ, shop));
+    assertFalse(authority.may(store.local(), who, Verb.PUBLISH, shop));
     assertEquals(
         new Authority.Decision(true, "Role 'web' grants read on /namespaces/shop."),
-        authority.explain(ledger.local(), who, Verb.READ, shop));
+        authority.explain(store.local(), who, Verb.READ, shop));
     assertEquals(
         "None of the assigned roles (web) grants publish on /namespaces/shop/configs/web.",
-        authority.explain(ledger.local(), who, Verb.PUBLISH, shop).why());
+        authority.explain(store.local(), who, Verb.PUBLISH, shop).why());
 
     assertFalse(get(roles.put(role("web", Verb.PUBLISH, "/namespaces/shop"), ANY, ACT)).created());
-    assertFalse(authority.may(ledger.local(), who, Verb.READ, shop));
-    assertTrue(authority.may(ledger.local(), who, Verb.PUBLISH, shop));
+    assertFalse(authority.may(store.local(), who, Verb.READ, shop));
+    assertTrue(authority.may(store.local(), who, Verb.PUBLISH, shop));
   }
 
   @Test
   void aRoleThatSomebodyHasStays() {
     get(roles.put(role("web", Verb.READ, "/"), ANY, ACT));
     create("web-1", null, "web");
-    refused(AccessException.Reason.ROLE_IN_USE, () -> get(roles.delete("web", ANY, ACT)));
+    refused(ErrorCode.ROLE_IN_USE, () -> get(roles.delete("web", ANY, ACT)));
     get(tokens.delete("web-1", ACT));
     get(roles.delete("web", ANY, ACT));
-    refused(AccessException.Reason.UNKNOWN_ROLE, () -> get(roles.delete("web", ANY, ACT)));
-    refused(AccessException.Reason.BUILT_IN, () -> get(roles.delete("admin", ANY, ACT)));
+    refused(ErrorCode.UNKNOWN_ROLE, () -> get(roles.delete("web", ANY, ACT)));
+    refused(ErrorCode.BUILT_IN_ROLE, () -> get(roles.delete("admin", ANY, ACT)));
     refused(
-        AccessException.Reason.BUILT_IN,
-        () -> get(roles.put(role("reader", Verb.ADMIN, "/"), ANY, ACT)));
+        ErrorCode.BUILT_IN_ROLE, () -> get(roles.put(role("reader", Verb.ADMIN, "/"), ANY, ACT)));
   }
 
   @Test
@@ -233,10 +234,10 @@ class TokensTest {
                 new Grant(EnumSet.of(Verb.READ, Verb.PUBLISH), Address.parse("/namespaces/a b/c")),
                 new Grant(EnumSet.allOf(Verb.class), Address.ALL)));
     get(roles.put(role, ANY, ACT));
-    assertEquals(role, Roles.get(ledger.local(), "deploy"));
-    assertEquals(List.of(Role.ADMIN, Role.READER, role), Roles.all(ledger.local()));
+    assertEquals(role, Roles.get(store.local(), "deploy"));
+    assertEquals(List.of(Role.ADMIN, Role.READER, role), Roles.all(store.local()));
     Role nothing = new Role("nothing", "", List.of());
     get(roles.put(nothing, ANY, ACT));
-    assertEquals(nothing, Roles.get(ledger.local(), "nothing"));
+    assertEquals(nothing, Roles.get(store.local(), "nothing"));
   }
 }

@@ -9,15 +9,17 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.audit.Act;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.LimitExceededException;
-import dev.muster.core.Node;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Precondition;
-import dev.muster.ledger.Steps;
-import dev.muster.ledger.Turns;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.core.Node;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.Turns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,16 +40,16 @@ class UsersTest {
   private static final String PASSWORD = "correct horse battery";
   private static final String HOME = "10.0.0.1";
 
-  private final LocalLedger ledger = new LocalLedger();
-  private final Steps steps = new Steps(ledger, new Turns());
+  private final LocalStore store = new LocalStore();
+  private final Steps steps = new Steps(store, new Turns());
   private long now = 1_000_000;
-  private final Users users = new Users(ledger, steps);
-  private final SignIns signIns = new SignIns(users, ledger, steps, () -> now);
+  private final Users users = new Users(store, steps);
+  private final SignIns signIns = new SignIns(users, store, steps, () -> now);
   private final Roles roles = new Roles(steps);
 
   @AfterEach
   void close() {
-    ledger.close();
+    store.close();
   }
 
   private static <T> T get(CompletableFuture<T> future) {
@@ -79,14 +81,14 @@ class UsersTest {
     return get(signIns.signIn(attempt(name, password)));
   }
 
-  private static AccessException refused(AccessException.Reason reason, Runnable what) {
-    AccessException refused = assertThrows(AccessException.class, what::run);
-    assertEquals(reason, refused.reason());
+  private static MusterException refused(ErrorCode reason, Runnable what) {
+    MusterException refused = assertThrows(MusterException.class, what::run);
+    assertEquals(reason, refused.code());
     return refused;
   }
 
   private void isOut(SignIns.SignedIn who) {
-    refused(AccessException.Reason.INVALID_TOKEN, () -> signIns.authenticate(who.secret()));
+    refused(ErrorCode.INVALID_TOKEN, () -> signIns.authenticate(who.secret()));
   }
 
   @Test
@@ -99,7 +101,7 @@ class UsersTest {
     assertEquals(who, jane.who());
     assertEquals(who, signIns.authenticate(jane.secret()));
     assertTrue(SignIns.isSecret(jane.secret()));
-    assertEquals(now, Users.find(ledger.local(), "jane").lastSignInMillis());
+    assertEquals(now, Users.find(store.local(), "jane").lastSignInMillis());
     assertNotEquals(jane.secret(), signIn("jane", written.password()).secret());
 
     assertNull(put("jane", null, "admin").password(), "the same as before");
@@ -113,7 +115,7 @@ class UsersTest {
     SignIns.SignedIn jane = signIn("jane", password);
     String told = "" + written + jane + attempt("jane", password);
     told += new Users.Wish("jane", List.of(), false, password, false);
-    List<Node> nodes = new ArrayList<>(List.of(ledger.local().tree().root()));
+    List<Node> nodes = new ArrayList<>(List.of(store.local().tree().root()));
     for (int i = 0; i < nodes.size(); i++) {
       Node node = nodes.get(i);
       told += node.attributes() + node.data().utf8() + node.children().keySet();
@@ -146,7 +148,7 @@ class UsersTest {
 
   private String wrong(String name, String password) {
     return String.valueOf(
-        refused(AccessException.Reason.WRONG_PASSWORD, () -> signIn(name, password)).getMessage());
+        refused(ErrorCode.WRONG_PASSWORD, () -> signIn(name, password)).getMessage());
   }
 
   /** They go through the same narrow place, which is full after so many. */
@@ -171,8 +173,8 @@ class UsersTest {
         get(guess);
       } catch (TooManySignInsException throttled) {
         full++;
-      } catch (AccessException wrong) {
-        assertEquals(AccessException.Reason.WRONG_PASSWORD, wrong.reason());
+      } catch (MusterException wrong) {
+        assertEquals(ErrorCode.WRONG_PASSWORD, wrong.code());
       }
     }
     return full;
@@ -198,9 +200,7 @@ class UsersTest {
     SignIns.SignedIn again = signIn("jane", PASSWORD);
     get(users.delete("jane", new Precondition.None(), ACT));
     isOut(again);
-    refused(
-        AccessException.Reason.UNKNOWN_USER,
-        () -> get(users.delete("jane", new Precondition.None(), ACT)));
+    refused(ErrorCode.UNKNOWN_USER, () -> get(users.delete("jane", new Precondition.None(), ACT)));
     put("jane", PASSWORD);
     isOut(again);
   }
@@ -209,7 +209,7 @@ class UsersTest {
   void endsAfterAWhileHoweverMuchItIsUsed() {
     put("jane", PASSWORD);
     SignIns.SignedIn jane = signIn("jane", PASSWORD);
-    Node user = Objects.requireNonNull(ledger.local().tree().find(Users.PATH.child("jane")));
+    Node user = Objects.requireNonNull(store.local().tree().find(Users.PATH.child("jane")));
     Node signIn = user.children().values().iterator().next();
     assertEquals(new Life.Ttl(AccessLimits.SIGN_IN_IDLE_MILLIS), signIn.stat().life());
     now += AccessLimits.SIGN_IN_MILLIS_MAX - 1;
@@ -229,7 +229,7 @@ class UsersTest {
     }
     isOut(first);
     signIns.authenticate(last.secret());
-    Node user = Objects.requireNonNull(ledger.local().tree().find(Users.PATH.child("jane")));
+    Node user = Objects.requireNonNull(store.local().tree().find(Users.PATH.child("jane")));
     assertEquals(AccessLimits.SIGN_INS_OF_USER_MAX, user.children().size());
   }
 
@@ -241,7 +241,7 @@ class UsersTest {
     SignIns.SignedIn elsewhere = signIn("jane", PASSWORD);
     String next = "a quite different one";
     refused(
-        AccessException.Reason.WRONG_PASSWORD,
+        ErrorCode.WRONG_PASSWORD,
         () -> get(signIns.changePassword(attempt("jane", next), next, ACT)));
     SignIns.SignedIn jane = get(signIns.changePassword(attempt("jane", PASSWORD), next, ACT));
     isOut(elsewhere);
@@ -264,7 +264,7 @@ class UsersTest {
         "abcabcabcabc"
       })
   void whatIsGuessedFirstIsNone(String password) {
-    refused(AccessException.Reason.WEAK_PASSWORD, () -> Passwords.check("jane", password));
+    refused(ErrorCode.WEAK_PASSWORD, () -> Passwords.check("jane", password));
   }
 
   @Test
@@ -292,13 +292,13 @@ class UsersTest {
 
   private String kept(String name) {
     return Objects.requireNonNull(
-        Objects.requireNonNull(Users.node(ledger.local(), name)).attributes().get(Users.PASSWORD));
+        Objects.requireNonNull(Users.node(store.local(), name)).attributes().get(Users.PASSWORD));
   }
 
   private void keep(String name, String hash) {
-    Node user = Objects.requireNonNull(Users.node(ledger.local(), name));
+    Node user = Objects.requireNonNull(Users.node(store.local(), name));
     get(
-        ledger.submit(
+        store.submit(
             new Command.Transact(
                 List.of(),
                 List.of(
@@ -330,11 +330,9 @@ class UsersTest {
   @Test
   void aRoleThatAUserHasStays() {
     get(roles.put(new Role("web", "", List.of()), new Precondition.None(), ACT));
-    refused(AccessException.Reason.UNKNOWN_ROLE, () -> put("jane", PASSWORD, "none"));
+    refused(ErrorCode.UNKNOWN_ROLE, () -> put("jane", PASSWORD, "none"));
     put("jane", PASSWORD, "web");
-    refused(
-        AccessException.Reason.ROLE_IN_USE,
-        () -> get(roles.delete("web", new Precondition.None(), ACT)));
+    refused(ErrorCode.ROLE_IN_USE, () -> get(roles.delete("web", new Precondition.None(), ACT)));
     put("jane", null);
     get(roles.delete("web", new Precondition.None(), ACT));
   }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.ledger.LocalLedger;
+import dev.muster.store.replicated.LocalStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class HeadKeeperTest {
-  private final LocalLedger ledger = new LocalLedger();
+  private final LocalStore store = new LocalStore();
 
   @TempDir private Path directory;
 
@@ -34,7 +34,7 @@ class HeadKeeperTest {
   }
 
   private void keep(Journal journal) {
-    new HeadKeeper(ledger, "n1", journal, Runnable::run).keep();
+    new HeadKeeper(store, "n1", journal, Runnable::run).keep();
   }
 
   private static List<String> lines(Journal journal) throws IOException {
@@ -45,12 +45,12 @@ class HeadKeeperTest {
   void theClusterRemembersTheEnd() throws Exception {
     try (Journal journal = open()) {
       keep(journal);
-      assertNull(Head.of(ledger.local(), "n1"));
+      assertNull(Head.of(store.local(), "n1"));
       record(journal, "one");
       record(journal, "two");
       keep(journal);
       Head expected = new Head(2, Line.hash(lines(journal).get(1)));
-      assertEquals(expected, Head.of(ledger.local(), "n1"));
+      assertEquals(expected, Head.of(store.local(), "n1"));
     }
   }
 
@@ -68,15 +68,15 @@ class HeadKeeperTest {
       record(journal, "start");
       assertEquals(
           "Record 2 is missing, although the cluster checkpointed it.",
-          journal.check(Head.of(ledger.local(), "n1")).fault());
+          journal.check(Head.of(store.local(), "n1")).fault());
       keep(journal);
       String told = lines(journal).get(1);
       assertTrue(told.contains("\"audit.break\""), told);
       // Nobody can take that away in turn.
-      assertEquals(new Head(2, Line.hash(told)), Head.of(ledger.local(), "n1"));
+      assertEquals(new Head(2, Line.hash(told)), Head.of(store.local(), "n1"));
       record(journal, "next");
       keep(journal);
-      assertEquals("", journal.check(Head.of(ledger.local(), "n1")).fault());
+      assertEquals("", journal.check(Head.of(store.local(), "n1")).fault());
       assertEquals(3, lines(journal).size());
     }
   }

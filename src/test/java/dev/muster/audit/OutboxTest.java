@@ -2,14 +2,14 @@ package dev.muster.audit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Reply;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.UnavailableException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Reply;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.UnavailableException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,24 +19,24 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class OutboxTest {
-  private final LocalLedger ledger = new LocalLedger(() -> 1_800_000_000_000L, Runnable::run);
+  private final LocalStore store = new LocalStore(() -> 1_800_000_000_000L, Runnable::run);
   private final List<Attempt> written = new ArrayList<>();
   private boolean isRefused;
 
   @AfterEach
   void close() {
-    ledger.close();
+    store.close();
   }
 
   private Outbox leader() {
-    Outbox leader = new Outbox(ledger, this::write);
+    Outbox leader = new Outbox(store, this::write);
     Command claim =
         new Command.Transact(
             List.of(),
             List.of(
-                new Change.Ensure(Tenure.PATH.parent(), Life.persistent()),
-                new Change.Put(Tenure.PATH, Bytes.EMPTY, Change.attributes(Map.of()))));
-    leader.begin(new Tenure(submit(claim)));
+                new Change.Ensure(LeaderTerm.PATH.parent(), Life.persistent()),
+                new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, Change.attributes(Map.of()))));
+    leader.begin(new LeaderTerm(submit(claim)));
     return leader;
   }
 
@@ -49,7 +49,7 @@ class OutboxTest {
   }
 
   private long submit(Command command) {
-    return ((Reply.Done) ledger.submit(command).join()).revision();
+    return ((Reply.Done) store.submit(command).join()).revision();
   }
 
   /** Does something, and has it told. */
@@ -59,7 +59,7 @@ class OutboxTest {
   }
 
   private int waiting() {
-    return ledger.local().tree().find(Outbox.PATH).children().size();
+    return store.local().tree().find(Outbox.PATH).children().size();
   }
 
   private List<String> subjects() {
@@ -134,10 +134,10 @@ class OutboxTest {
   void whatCannotBeDeletedIsNotWrittenAgain() {
     Outbox leader = leader();
     act("a");
-    ledger.stall();
+    store.stall();
     leader.tick(0);
-    ledger.giveUp(UnavailableException.Outcome.NOT_DONE);
-    ledger.resume();
+    store.giveUp(UnavailableException.Outcome.NOT_DONE);
+    store.resume();
     act("b");
     leader.tick(Outbox.RETRY_MILLIS);
     assertEquals(List.of("a", "b"), subjects());

@@ -1,12 +1,12 @@
 package dev.muster.backup;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Entry;
-import dev.muster.core.Life;
-import dev.muster.core.Path;
-import dev.muster.core.State;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Entry;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
 import java.time.Instant;
 import java.util.List;
 import org.pcollections.TreePMap;

@@ -5,7 +5,7 @@ import static dev.muster.backup.BackupFixtures.TAKEN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.muster.ledger.UnavailableException;
+import dev.muster.store.replicated.UnavailableException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -14,15 +14,15 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.State;
-import dev.muster.ledger.LedgerListener;
-import dev.muster.raft.Await;
-import dev.muster.raft.DataDirectory;
-import dev.muster.raft.LoopbackMembers;
-import dev.muster.raft.RaftConfig;
-import dev.muster.raft.RaftLedger;
-import dev.muster.raft.log.LogOptions;
-import dev.muster.watch.Scope;
+import dev.muster.store.core.State;
+import dev.muster.store.raft.Await;
+import dev.muster.store.raft.DataDirectory;
+import dev.muster.store.raft.LoopbackMembers;
+import dev.muster.store.raft.RaftConfig;
+import dev.muster.store.raft.RaftStore;
+import dev.muster.store.raft.log.LogOptions;
+import dev.muster.store.replicated.StoreListener;
+import dev.muster.store.watch.Scope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 class ClusterRestoreTest {
   @TempDir Path directory;
-  private final Map<String, RaftLedger> nodes = new ConcurrentHashMap<>();
+  private final Map<String, RaftStore> nodes = new ConcurrentHashMap<>();
   private final List<String> halts = new CopyOnWriteArrayList<>();
   private Map<String, RaftConfig> configs;
 
@@ -57,7 +57,7 @@ class ClusterRestoreTest {
 
   @AfterEach
   void stopAll() {
-    nodes.values().forEach(RaftLedger::close);
+    nodes.values().forEach(RaftStore::close);
     nodes.clear();
     assertEquals(List.of(), halts);
   }
@@ -67,8 +67,8 @@ class ClusterRestoreTest {
     restore("n2", 1);
     long revision = restore("n3", 2);
     start("n1", "n2", "n3");
-    for (RaftLedger node : nodes.values()) {
-      State state = node.fresh().get();
+    for (RaftStore node : nodes.values()) {
+      State state = node.linearizable().get();
       assertEquals(revision, state.restoredRevision());
       assertEquals(STATE.tree().find(ITEM), state.tree().find(ITEM));
       assertNull(state.tree().find(LOCK));
@@ -94,7 +94,7 @@ class ClusterRestoreTest {
     configs.put("n1", listingUpToItself(withAllMembers, false));
     start("n1");
     assertEquals(revision + 2, write("n1", "rejoined"));
-    for (RaftLedger node : nodes.values()) {
+    for (RaftStore node : nodes.values()) {
       assertEquals(List.of("n1", "n2", "n3"), node.status().voters());
     }
   }
@@ -198,12 +198,12 @@ class ClusterRestoreTest {
         config -> nodes.put(config.raftId(), assertDoesNotThrow(() -> open(config))));
   }
 
-  private RaftLedger open(RaftConfig config) throws Exception {
-    return RaftLedger.start(
+  private RaftStore open(RaftConfig config) throws Exception {
+    return RaftStore.start(
         config,
         LogOptions.defaults(),
         Duration.ofSeconds(30),
-        LedgerListener.NONE,
+        StoreListener.NONE,
         (reason, message, cause) -> halts.add(message));
   }
 
@@ -238,7 +238,7 @@ class ClusterRestoreTest {
   }
 
   private long write(String name, String value) throws Exception {
-    return nodes.get(name).carryOut(put(ITEM, value)).get().state().revision();
+    return nodes.get(name).propose(put(ITEM, value)).get().state().revision();
   }
 
   private String value(String name) {

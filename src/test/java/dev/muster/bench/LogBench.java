@@ -1,7 +1,7 @@
 package dev.muster.bench;
 
-import dev.muster.raft.log.DurableLog;
-import dev.muster.raft.log.LogOptions;
+import dev.muster.store.raft.log.DurableLog;
+import dev.muster.store.raft.log.LogOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;

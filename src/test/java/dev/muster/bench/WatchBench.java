@@ -1,14 +1,14 @@
 package dev.muster.bench;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Event;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Stat;
-import dev.muster.watch.Changes;
-import dev.muster.watch.EventLog;
-import dev.muster.watch.Scope;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Event;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Stat;
+import dev.muster.store.watch.Changes;
+import dev.muster.store.watch.EventLog;
+import dev.muster.store.watch.Scope;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.discovery.check.AddressPolicy;
+import dev.muster.discovery.health.check.AddressPolicy;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.raft.RaftConfig;
-import dev.muster.raft.tls.MemberFiles;
+import dev.muster.store.raft.RaftConfig;
+import dev.muster.store.raft.tls.MemberFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

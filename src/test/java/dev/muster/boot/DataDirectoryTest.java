@@ -2,7 +2,7 @@ package dev.muster.boot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.raft.DataDirectory;
+import dev.muster.store.raft.DataDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;

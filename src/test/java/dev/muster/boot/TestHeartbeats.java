@@ -1,6 +1,6 @@
 package dev.muster.boot;
 
-import dev.muster.duty.MemoryHeartbeats;
+import dev.muster.store.leader.MemoryHeartbeats;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.inject.Alternative;
 import jakarta.enterprise.inject.Produces;

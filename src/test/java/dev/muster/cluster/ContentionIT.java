@@ -76,7 +76,7 @@ class ContentionIT {
   /** The judge must not be one that finds nothing. */
   @Test
   void aServerThatIgnoresFencesIsFoundOut() throws Exception {
-    Path control = ControlBuild.with("dev.muster.coordination.sync.FencedLedger", data);
+    Path control = ControlBuild.with("dev.muster.coordination.sync.FencedStore", data);
     try (MusterCluster cluster = new MusterCluster(1, data, logs)) {
       cluster.nodes().forEach(node -> node.build(control));
       cluster.start();
@@ -94,7 +94,7 @@ class ContentionIT {
 
   @Test
   void detectsAServerThatAcknowledgesRenewalsBeforeRecordingThem() throws Exception {
-    Path control = ControlBuild.with("dev.muster.duty.HeartbeatRelay", data);
+    Path control = ControlBuild.with("dev.muster.store.leader.HeartbeatRelay", data);
     try (MusterCluster cluster = new MusterCluster(1, data, logs)) {
       cluster.nodes().forEach(node -> node.build(control));
       cluster.start();

@@ -23,8 +23,8 @@ final class ControlBuild {
   /**
    * Builds one.
    *
-   * @param type the class to replace, such as {@code dev.muster.coordination.sync.FencedLedger};
-   *     its other form is a resource of the tests, {@code /control/FencedLedger.java.txt}
+   * @param type the class to replace, such as {@code dev.muster.coordination.sync.FencedStore}; its
+   *     other form is a resource of the tests, {@code /control/FencedStore.java.txt}
    * @param directory where it is made
    * @return the jar to start
    */

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Damages the log of a node that is not running, as a failing disk or a power loss would. Knows of
- * the format only where records begin and end, see {@code dev.muster.raft.log.RecordFormat}.
+ * the format only where records begin and end, see {@code dev.muster.store.raft.log.RecordFormat}.
  */
 final class LogDamage {
   private static final int SEGMENT_HEADER_BYTES = 64;

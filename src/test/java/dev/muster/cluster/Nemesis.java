@@ -18,7 +18,9 @@ final class Nemesis {
   private static final Duration WRITES_WITHIN = Duration.ofSeconds(60);
   private static final int SOME_WRITES = 50;
 
-  /** Exit code of a node that cannot read its log, see {@code dev.muster.raft.Halt.Reason}. */
+  /**
+   * Exit code of a node that cannot read its log, see {@code dev.muster.store.raft.Halt.Reason}.
+   */
   private static final int EXIT_UNREADABLE = 72;
 
   private final MusterCluster cluster;

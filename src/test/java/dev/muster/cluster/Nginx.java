@@ -2,7 +2,7 @@ package dev.muster.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.probe.Certificates;
+import dev.muster.discovery.health.probe.Certificates;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -100,7 +100,7 @@ class RolloutIT {
     Map<String, List<String>> logged = new TreeMap<>();
     followers.forEach(each -> logged.put(each.name, each.logged()));
     leaving.forEach(each -> logged.get(each.name).add(0, BEHIND));
-    assertEquals(logged, ledger());
+    assertEquals(logged, store());
   }
 
   /** Gives the bad content to some of those who say what came of it. */
@@ -150,7 +150,7 @@ class RolloutIT {
   }
 
   /** What became of which revisions at each client, the newest first, as the cluster has it. */
-  private Map<String, List<String>> ledger() throws IOException {
+  private Map<String, List<String>> store() throws IOException {
     Map<String, List<String>> known = new TreeMap<>();
     String cursor = "";
     do {

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.kubernetes.Manifests;
-import dev.muster.raft.Stranger;
-import dev.muster.raft.tls.MemberFiles;
-import dev.muster.raft.tls.TestAuthority;
-import dev.muster.raft.tls.TestAuthority.Wish;
+import dev.muster.store.raft.Stranger;
+import dev.muster.store.raft.tls.MemberFiles;
+import dev.muster.store.raft.tls.TestAuthority;
+import dev.muster.store.raft.tls.TestAuthority.Wish;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URL;

@@ -2,12 +2,12 @@ package dev.muster.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.ledger.LocalLedger;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.replicated.LocalStore;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,23 +23,23 @@ class CountsTest {
               counted.add(node);
               return node.children().size();
             });
-    try (LocalLedger ledger = new LocalLedger()) {
-      put(ledger, "/a", "/a/1");
-      Node before = ledger.local().tree().find(Path.of("/a"));
+    try (LocalStore store = new LocalStore()) {
+      put(store, "/a", "/a/1");
+      Node before = store.local().tree().find(Path.of("/a"));
       assertEquals(1, counts.of(before));
-      put(ledger, "/b");
-      assertEquals(1, counts.of(ledger.local().tree().find(Path.of("/a"))));
+      put(store, "/b");
+      assertEquals(1, counts.of(store.local().tree().find(Path.of("/a"))));
       assertEquals(1, counted.size());
-      put(ledger, "/a/2");
-      assertEquals(2, counts.of(ledger.local().tree().find(Path.of("/a"))));
+      put(store, "/a/2");
+      assertEquals(2, counts.of(store.local().tree().find(Path.of("/a"))));
       assertEquals(1, counts.of(before));
     }
   }
 
-  private static void put(LocalLedger ledger, String... paths) {
+  private static void put(LocalStore store, String... paths) {
     for (String path : paths) {
       Change create = Change.Create.persistent(Path.of(path), Bytes.EMPTY);
-      ledger.submit(new Command.Transact(List.of(), List.of(create))).join();
+      store.submit(new Command.Transact(List.of(), List.of(create))).join();
     }
   }
 }

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.config.history.Retention;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Publication;
-import dev.muster.core.Bytes;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Precondition;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Precondition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,13 +20,13 @@ class QuotaTest {
   private static final Precondition ANY = new Precondition.None();
   private static final int KIB = 1 << 10;
 
-  private final LocalLedger ledger = new LocalLedger();
-  private final Namespaces namespaces = new Namespaces(ledger);
-  private final Configs configs = new Configs(ledger);
+  private final LocalStore store = new LocalStore();
+  private final Namespaces namespaces = new Namespaces(store);
+  private final Configs configs = new Configs(store);
 
   @AfterEach
   void close() {
-    ledger.close();
+    store.close();
   }
 
   private void allow(Long itemsMax, Long bytesMax) {
@@ -72,7 +72,7 @@ class QuotaTest {
   void whatIsFullIsEmptiedAndRaised() {
     allow(null, 100L * KIB);
     assertInstanceOf(Outcome.Written.class, put("large", 60 * KIB).join());
-    assertTrue(Quota.bytes(ledger.local(), "n") > 120 * KIB, "with its release");
+    assertTrue(Quota.bytes(store.local(), "n") > 120 * KIB, "with its release");
 
     full("bytesMax", put("small", 1).join());
     assertInstanceOf(
@@ -88,12 +88,12 @@ class QuotaTest {
   void nobodyRacesPastTheNumberOfItems() {
     allow(5L, null);
     assertInstanceOf(Outcome.Written.class, put("folder/first", 1).join());
-    ledger.stall();
+    store.stall();
     List<CompletableFuture<Outcome>> writes = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       writes.add(put("folder/item-" + i, 1));
     }
-    ledger.resume();
+    store.resume();
     assertEquals(
         4, writes.stream().filter(write -> write.join() instanceof Outcome.Written).count());
     full("itemsMax", put("folder/last", 1).join());
@@ -103,15 +103,15 @@ class QuotaTest {
   @Test
   void nobodyRacesPastIt() {
     allow(null, 50L * KIB);
-    ledger.stall();
+    store.stall();
     List<CompletableFuture<Outcome>> writes = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       writes.add(put("item-" + i, 10 * KIB));
     }
-    ledger.resume();
+    store.resume();
 
     long written = writes.stream().filter(write -> write.join() instanceof Outcome.Written).count();
     assertEquals(3, written, "each weighs 20 KiB with its release; the third one reaches it");
-    assertTrue(Quota.bytes(ledger.local(), "n") < 65 * KIB);
+    assertTrue(Quota.bytes(store.local(), "n") < 65 * KIB);
   }
 }

@@ -18,17 +18,17 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.schema.Schemas;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Precondition;
-import dev.muster.namespace.NamespaceNodes;
-import dev.muster.selector.Selector;
+import dev.muster.format.selector.Selector;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -51,14 +51,14 @@ class RacesTest {
   private static final String PORT =
       "{\"properties\":{\"port\":{\"type\":\"integer\",\"maximum\":65535}}}";
 
-  private final LocalLedger ledger = new LocalLedger();
+  private final LocalStore store = new LocalStore();
   private final Deque<Runnable> inBetween = new ArrayDeque<>();
-  private final Ledger slow = OvertakenLedger.over(ledger, inBetween);
+  private final ReplicatedStore slow = OvertakenStore.over(store, inBetween);
 
-  private final Configs configs = new Configs(ledger);
+  private final Configs configs = new Configs(store);
   private final Configs slowConfigs = new Configs(slow);
-  private final Namespaces namespaces = new Namespaces(ledger);
-  private final Schemas schemas = new Schemas(ledger);
+  private final Namespaces namespaces = new Namespaces(store);
+  private final Schemas schemas = new Schemas(store);
 
   @BeforeEach
   void namespace() {
@@ -70,7 +70,7 @@ class RacesTest {
   @ValueSource(strings = {"/config/topics", "/services/topics"})
   void aNamespaceDoesNotTakeWhatAClientOfZooKeeperHas(String path) {
     Change taken = new Change.Ensure(Path.of(path), Life.persistent());
-    inBetween.add(() -> ledger.submit(new Command.Transact(List.of(), List.of(taken))).join());
+    inBetween.add(() -> store.submit(new Command.Transact(List.of(), List.of(taken))).join());
     Outcome refused = new Namespaces(slow).put("topics", "", NONE).join();
     assertTrue(
         refused.toString().contains(path + " belongs to a ZooKeeper client"), refused::toString);
@@ -81,9 +81,9 @@ class RacesTest {
   void anEmptyContainerIsInNoNamespacesWay() {
     Path services = NamespaceNodes.services("prod");
     Change looked = new Change.Ensure(services, Life.container());
-    inBetween.add(() -> ledger.submit(new Command.Transact(List.of(), List.of(looked))).join());
+    inBetween.add(() -> store.submit(new Command.Transact(List.of(), List.of(looked))).join());
     Outcome created = new Namespaces(slow).put("prod", "", NONE).join();
-    Node node = ledger.local().tree().find(services);
+    Node node = store.local().tree().find(services);
     assertEquals(Life.persistent(), node == null ? null : node.stat().life(), created::toString);
   }
 
@@ -92,7 +92,7 @@ class RacesTest {
     Content first = new Content("text/plain", Bytes.utf8(content));
     RolloutPlan plan = RolloutPlan.of(some, RolloutSteps.NONE, 0);
     Outcome begun =
-        new Rollouts(ledger).put("n", "x", first, plan, 0, Publication.ANONYMOUS, NONE).join();
+        new Rollouts(store).put("n", "x", first, plan, 0, Publication.ANONYMOUS, NONE).join();
     assertInstanceOf(Outcome.Written.class, begun);
   }
 
@@ -108,7 +108,7 @@ class RacesTest {
       assertEquals(
           Outcome.Reason.ROLLOUT_UNDER_WAY,
           assertInstanceOf(Outcome.Refused.class, refused).reason());
-      new Rollouts(ledger).drop("n", "x", NONE).join();
+      new Rollouts(store).drop("n", "x", NONE).join();
     }
   }
 
@@ -123,13 +123,13 @@ class RacesTest {
     assertEquals(Bytes.utf8("1"), item("x").data());
     new Rollouts(slow).promote("n", "x", Publication.ANONYMOUS, NONE).join();
     assertEquals(Bytes.utf8("3"), item("x").data());
-    assertNull(Rollouts.find(ledger.local(), "n", "x"));
+    assertNull(Rollouts.find(store.local(), "n", "x"));
   }
 
   @AfterEach
   void close() {
     assertEquals(0, inBetween.size(), "all of it was done");
-    ledger.close();
+    store.close();
   }
 
   private static Outcome put(Configs by, String item, String content, MetadataChange metadata) {
@@ -167,7 +167,7 @@ class RacesTest {
   }
 
   private Node item(String item) {
-    return Configs.find(ledger.local(), "n", item);
+    return Configs.find(store.local(), "n", item);
   }
 
   @Test
@@ -200,7 +200,7 @@ class RacesTest {
     put(slowConfigs, "x", "2");
     assertEquals("2", item("x").data().utf8());
     assertEquals(Map.of("l", "new"), ItemMetadata.of(item("x").attributes()).labels());
-    Releases.Release newest = Releases.find(ledger.local(), "n", "x", 3);
+    Releases.Release newest = Releases.find(store.local(), "n", "x", 3);
     assertEquals(Map.of("l", "new"), newest.metadata().labels(), "so says its release");
   }
 
@@ -222,7 +222,7 @@ class RacesTest {
     inBetween.add(() -> put(configs, "x", "2"));
     describe(slowConfigs, "x", "new");
     assertEquals("2", item("x").data().utf8());
-    assertEquals("2", Releases.find(ledger.local(), "n", "x", 3).content().utf8());
+    assertEquals("2", Releases.find(store.local(), "n", "x", 3).content().utf8());
   }
 
   /** Contents as a whole do not wait for each other: the second is written at once. */
@@ -274,8 +274,8 @@ class RacesTest {
     inBetween.add(() -> schema(schemas, "y", Schemas.Scope.ITEM));
     Outcome outcome = new Namespaces(slow).delete("n", true, NONE).join();
     assertInstanceOf(Outcome.Deleted.class, outcome);
-    assertNull(ledger.local().tree().find(Releases.of("n")));
-    assertNull(ledger.local().tree().find(Schemas.of("n")));
+    assertNull(store.local().tree().find(Releases.of("n")));
+    assertNull(store.local().tree().find(Schemas.of("n")));
   }
 
   @Test

@@ -28,15 +28,16 @@ import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.SecretException;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.transfer.Bundle;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Node;
-import dev.muster.core.State;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Precondition;
-import dev.muster.selector.Selector;
+import dev.muster.error.ErrorCode;
+import dev.muster.format.selector.Selector;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Precondition;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,20 +57,20 @@ class SecretItemsTest {
   private static final String PASSWORD = "hunter2-hunter2";
 
   private long clockMillis = TimeUnit.DAYS.toMillis(1_000);
-  private final LocalLedger ledger = new LocalLedger(() -> clockMillis, Runnable::run);
+  private final LocalStore store = new LocalStore(() -> clockMillis, Runnable::run);
   private final Secrets secrets = new Secrets(Keys.of("a"));
-  private final Configs configs = new Configs(ledger, secrets);
-  private final Rollouts rollouts = new Rollouts(ledger, secrets);
+  private final Configs configs = new Configs(store, secrets);
+  private final Rollouts rollouts = new Rollouts(store, secrets);
 
   @BeforeEach
   void begin() {
-    new Namespaces(ledger).put("n", "", ANY).join();
+    new Namespaces(store).put("n", "", ANY).join();
   }
 
   @AfterEach
   void close() {
-    assertFalse(holds(ledger.local().tree().root(), PASSWORD), "a node has it in clear");
-    ledger.close();
+    assertFalse(holds(store.local().tree().root(), PASSWORD), "a node has it in clear");
+    store.close();
   }
 
   private static boolean holds(Node node, String text) {
@@ -93,19 +94,19 @@ class SecretItemsTest {
   }
 
   private String told(String item) {
-    return told(item, Content.of(Configs.find(ledger.local(), "n", item)));
+    return told(item, Content.of(Configs.find(store.local(), "n", item)));
   }
 
   private String told(String item, Content kept) {
     assertTrue(kept.isSealed());
-    return secrets.open(ledger.local(), "n", item, kept.data()).utf8();
+    return secrets.open(store.local(), "n", item, kept.data()).utf8();
   }
 
   /** What is sealed would be told as it is kept. */
   @Test
   void aRolloutThatWasAskedForASecretIsNotBegunOnceItIsNone() {
     putSecret("db.yaml", "password: " + PASSWORD);
-    ChangeRequests requests = new ChangeRequests(ledger, secrets);
+    ChangeRequests requests = new ChangeRequests(store, secrets);
     RolloutPlan plan = RolloutPlan.of(RolloutSteps.parse("5:10m,100"), Selector.all(), 0);
     Content next = new Content("application/yaml", Bytes.utf8("password: " + PASSWORD + "!"));
     List<ChangeRequests.Proposal> wishes =
@@ -145,8 +146,8 @@ class SecretItemsTest {
         () -> put(configs, "db.yaml", "password: none", secret(false)),
         "whoever may not know it does not have the next one published in clear");
     put(configs.revealing(), "db.yaml", "password: none", secret(false));
-    assertFalse(Content.of(Configs.find(ledger.local(), "n", "db.yaml")).isSealed());
-    assertTrue(Releases.find(ledger.local(), "n", "db.yaml", 1).held().isSealed());
+    assertFalse(Content.of(Configs.find(store.local(), "n", "db.yaml")).isSealed());
+    assertTrue(Releases.find(store.local(), "n", "db.yaml", 1).held().isSealed());
   }
 
   @Test
@@ -175,9 +176,9 @@ class SecretItemsTest {
     Content next = new Content("application/yaml", Bytes.utf8("password: " + PASSWORD));
     RolloutPlan plan = RolloutPlan.of(some, RolloutSteps.NONE, 0);
     rollouts.put("n", "db.yaml", next, plan, 0, Publication.ANONYMOUS, ANY).join();
-    Node item = Configs.find(ledger.local(), "n", "db.yaml");
+    Node item = Configs.find(store.local(), "n", "db.yaml");
     Recipient asker = new Recipient("c1", "", Map.of());
-    Node shown = Rollouts.select(ledger.local(), "n", "db.yaml", item, asker);
+    Node shown = Rollouts.select(store.local(), "n", "db.yaml", item, asker);
     assertEquals("password: " + PASSWORD, told("db.yaml", Content.of(shown)));
     rollouts.promote("n", "db.yaml", Publication.ANONYMOUS, ANY).join();
     assertEquals("password: " + PASSWORD, told("db.yaml"));
@@ -195,8 +196,7 @@ class SecretItemsTest {
                         "n", "db.yaml", "password", "x", NO_LINE, Publication.ANONYMOUS, ANY)
                     .join());
     assertEquals(
-        SecretException.Reason.WITHHELD,
-        assertInstanceOf(SecretException.class, withheld.getCause()).reason());
+        ErrorCode.NOT_ALLOWED, assertInstanceOf(SecretException.class, withheld.getCause()).code());
     configs
         .revealing()
         .setProperty("n", "db.yaml", "password", PASSWORD, NO_LINE, Publication.ANONYMOUS, ANY)
@@ -219,7 +219,7 @@ class SecretItemsTest {
     // Nor by schemas that only a right guess satisfies.
     Bytes schema = Bytes.utf8("{\"properties\":{\"password\":{\"const\":\"guess\"}}}");
     Outcome outcome =
-        new Schemas(ledger).put("n", "db.yaml", Schemas.Scope.ITEM, schema, false, ANY).join();
+        new Schemas(store).put("n", "db.yaml", Schemas.Scope.ITEM, schema, false, ANY).join();
     assertInstanceOf(Outcome.Written.class, outcome, outcome::toString);
     assertInstanceOf(
         Outcome.Written.class,
@@ -230,20 +230,20 @@ class SecretItemsTest {
   void nothingTellsHowLongItIsOrWhetherItIsTheSame() {
     putSecret("a", "x");
     putSecret("b", PASSWORD);
-    Node one = Configs.find(ledger.local(), "n", "a");
-    Node other = Configs.find(ledger.local(), "n", "b");
+    Node one = Configs.find(store.local(), "n", "a");
+    Node other = Configs.find(store.local(), "n", "b");
     assertEquals(one.data().length(), other.data().length());
     Bytes before = one.data();
     putSecret("a", "x");
-    assertNotEquals(before, Configs.find(ledger.local(), "n", "a").data());
+    assertNotEquals(before, Configs.find(store.local(), "n", "a").data());
   }
 
   @Test
   void isOfItsItemAlone() {
     putSecret("a", PASSWORD);
     putSecret("b", "other");
-    Node stolen = Configs.find(ledger.local(), "n", "a");
-    ledger
+    Node stolen = Configs.find(store.local(), "n", "a");
+    store
         .submit(
             new Command.Transact(
                 List.of(),
@@ -251,7 +251,7 @@ class SecretItemsTest {
                     new Change.Put(Configs.path("n", "b"), stolen.data(), stolen.attributes()))))
         .join();
     SecretException damaged = assertThrows(SecretException.class, () -> told("b"));
-    assertEquals(SecretException.Reason.DAMAGED, damaged.reason());
+    assertEquals(ErrorCode.DAMAGED_SECRET, damaged.code());
     byte[] spoilt = stolen.data().array().clone();
     for (int at = 0; at < spoilt.length; at++) {
       spoilt[at] ^= 1;
@@ -286,24 +286,24 @@ class SecretItemsTest {
             return keys.unwrap(id, wrapped, context);
           }
         };
-    Configs again = new Configs(ledger, new Secrets(far));
+    Configs again = new Configs(store, new Secrets(far));
     put(again, "db.yaml", "password: " + PASSWORD, secret(null)); // which it was before
   }
 
   @Test
   void needsAKey() {
-    Configs without = new Configs(ledger, new Secrets(MasterKeys.NONE));
+    Configs without = new Configs(store, new Secrets(MasterKeys.NONE));
     CompletionException refused =
         assertThrows(
             CompletionException.class, () -> put(without, "db.yaml", "x: 1", secret(true)));
     assertTrue(
         refused.getCause().getMessage().contains("muster.secrets.key-file"), refused::toString);
-    assertNull(Configs.find(ledger.local(), "n", "db.yaml"));
+    assertNull(Configs.find(store.local(), "n", "db.yaml"));
     putSecret("db.yaml", "password: " + PASSWORD);
     Secrets other = new Secrets(Keys.of("b"));
-    Bytes kept = Configs.find(ledger.local(), "n", "db.yaml").data();
+    Bytes kept = Configs.find(store.local(), "n", "db.yaml").data();
     SecretException missing =
-        assertThrows(SecretException.class, () -> other.open(ledger.local(), "n", "db.yaml", kept));
+        assertThrows(SecretException.class, () -> other.open(store.local(), "n", "db.yaml", kept));
     assertTrue(missing.getMessage().contains("'a'"), missing::toString);
   }
 
@@ -311,38 +311,38 @@ class SecretItemsTest {
   void dataKeysAreRenewedAndGoWithTheNamespace() {
     putSecret("a", PASSWORD);
     clockMillis += TimeUnit.DAYS.toMillis(91);
-    ledger.fresh().join();
+    store.linearizable().join();
     put(configs, "tick", "x: 1", MetadataChange.NONE);
     putSecret("b", PASSWORD);
-    State state = ledger.local();
+    State state = store.local();
     assertEquals(2, state.tree().find(DataKeys.of("n")).children().size());
     assertEquals(PASSWORD, told("a"));
     assertEquals(PASSWORD, told("b"));
-    new Namespaces(ledger).delete("n", true, ANY).join();
-    assertNull(ledger.local().tree().find(DataKeys.of("n")));
+    new Namespaces(store).delete("n", true, ANY).join();
+    assertNull(store.local().tree().find(DataKeys.of("n")));
   }
 
   @Test
   void whoMakesTheFirstDataKeyTooLateTakesTheOther() {
-    ledger.holdBack();
+    store.holdBack();
     List<Guard> guards = new ArrayList<>();
     List<Change> changes = new ArrayList<>();
-    secrets.seal(ledger.local(), "n", "b", Bytes.utf8("x"), guards, changes);
-    ledger.submitElsewhere(new Command.Transact(guards, changes));
+    secrets.seal(store.local(), "n", "b", Bytes.utf8("x"), guards, changes);
+    store.submitElsewhere(new Command.Transact(guards, changes));
     Content content = new Content("text/plain", Bytes.utf8(PASSWORD));
     CompletableFuture<Outcome> put =
         configs.put("n", "a", content, secret(true), Publication.ANONYMOUS, ANY);
-    ledger.catchUp();
+    store.catchUp();
     assertInstanceOf(Outcome.Written.class, put.join());
     assertEquals(PASSWORD, told("a"));
-    assertEquals(1, ledger.local().tree().find(DataKeys.of("n")).children().size());
+    assertEquals(1, store.local().tree().find(DataKeys.of("n")).children().size());
   }
 
   @Test
   void archivesLeaveThemOut() {
     putSecret("a", PASSWORD);
     put(configs, "b", "x: 1", MetadataChange.NONE);
-    Bundle bundle = Bundle.of(ledger.local(), "n", "");
+    Bundle bundle = Bundle.of(store.local(), "n", "");
     assertEquals(List.of("b"), List.copyOf(bundle.items().keySet()));
     assertEquals(List.of(new Bundle.Skipped("a", "is a secret")), bundle.skipped());
   }

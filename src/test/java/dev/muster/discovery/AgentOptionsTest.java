@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-import dev.muster.core.Node;
-import dev.muster.discovery.check.AddressPolicy;
-import dev.muster.duty.MemoryHeartbeats;
-import dev.muster.duty.Tenure;
-import dev.muster.session.Sessions;
+import dev.muster.discovery.health.check.AddressPolicy;
+import dev.muster.store.core.Node;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.leader.MemoryHeartbeats;
+import dev.muster.store.session.Sessions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -28,8 +28,8 @@ class AgentOptionsTest extends LeaseWorld {
   private final MemoryHeartbeats heartbeats = new MemoryHeartbeats();
   private final Discovery discovery =
       new Discovery(
-          ledger,
-          new Sessions(ledger, heartbeats),
+          store,
+          new Sessions(store, heartbeats),
           heartbeats,
           AddressPolicy.THIS_MACHINE,
           () -> clock);
@@ -55,7 +55,7 @@ class AgentOptionsTest extends LeaseWorld {
     put(LEASED);
     assertEquals(Health.CRITICAL, health(1));
     report(Health.WARNING);
-    new Draining(ledger, verdicts, () -> clock).begin(KEY).join();
+    new Draining(store, verdicts, () -> clock).begin(KEY).join();
     put(LEASED.with(new Presence.Lease(2 * TTL)));
     assertEquals(Health.WARNING, health(1));
     assertEquals(clock, InstanceStatus.of(node(1)).drainingSinceMillis());
@@ -91,7 +91,7 @@ class AgentOptionsTest extends LeaseWorld {
 
   @Test
   void isInMaintenanceWhileEitherHostIs() {
-    Hosts hosts = new Hosts(ledger, verdicts, Runnable::run);
+    Hosts hosts = new Hosts(store, verdicts, Runnable::run);
     hosts.begin("127.0.0.3", "agent").join();
     put(LEASED);
     assertEquals("agent", InstanceStatus.of(node(1)).maintenance());
@@ -132,8 +132,9 @@ class AgentOptionsTest extends LeaseWorld {
 
   private CriticalReaper reaper() {
     lead();
-    var reaper = new CriticalReaper(ledger, () -> clock);
-    reaper.begin(new Tenure(ledger.local().tree().find(Tenure.PATH).stat().modifiedRevision()));
+    var reaper = new CriticalReaper(store, () -> clock);
+    reaper.begin(
+        new LeaderTerm(store.local().tree().find(LeaderTerm.PATH).stat().modifiedRevision()));
     return reaper;
   }
 
@@ -150,7 +151,7 @@ class AgentOptionsTest extends LeaseWorld {
   }
 
   private void report(Health health) {
-    new LeaseReports(ledger, verdicts, () -> clock)
+    new LeaseReports(store, verdicts, () -> clock)
         .tell(KEY, new LeaseReports.Told(health, ""))
         .join();
   }

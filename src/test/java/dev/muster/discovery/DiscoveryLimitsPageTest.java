@@ -5,8 +5,8 @@ import static dev.muster.LimitsPage.row;
 
 import dev.muster.LimitsPage;
 import dev.muster.config.Namespaces;
-import dev.muster.namespace.NamespaceNodes;
-import dev.muster.selector.Selector;
+import dev.muster.format.selector.Selector;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

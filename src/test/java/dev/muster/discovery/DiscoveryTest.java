@@ -9,26 +9,27 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Refusal;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
 import dev.muster.discovery.Discovery.Registered;
-import dev.muster.discovery.check.AddressPolicy;
-import dev.muster.discovery.check.CheckSpec;
-import dev.muster.discovery.check.CheckTerms;
-import dev.muster.duty.MemoryHeartbeats;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.RefusedException;
-import dev.muster.namespace.NamespaceNodes;
-import dev.muster.session.SessionException;
-import dev.muster.session.Sessions;
+import dev.muster.discovery.health.check.AddressPolicy;
+import dev.muster.discovery.health.check.CheckSpec;
+import dev.muster.discovery.health.check.CheckTerms;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Refusal;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.MemoryHeartbeats;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.RejectedException;
+import dev.muster.store.session.Sessions;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -43,12 +44,12 @@ class DiscoveryTest {
   private static final Registration CHANGED = Registration.of("10.0.0.2", 8080);
   private static final Registration PERSISTENT = REGISTRATION.with(new Presence.Persistent());
 
-  private final LocalLedger local = new LocalLedger();
-  private final InterleavedLedger ledger = new InterleavedLedger(local);
-  private final MemoryHeartbeats heartbeats = new MemoryHeartbeats(ledger::catchUp);
-  private final Sessions sessions = new Sessions(ledger, heartbeats);
+  private final LocalStore local = new LocalStore();
+  private final InterleavedStore store = new InterleavedStore(local);
+  private final MemoryHeartbeats heartbeats = new MemoryHeartbeats(store::catchUp);
+  private final Sessions sessions = new Sessions(store, heartbeats);
   private final Discovery discovery =
-      new Discovery(ledger, sessions, heartbeats, AddressPolicy.NONE, () -> 0);
+      new Discovery(store, sessions, heartbeats, AddressPolicy.NONE, () -> 0);
 
   /** Another node of the cluster, as far as the service can tell. */
   private final Discovery other =
@@ -95,7 +96,7 @@ class DiscoveryTest {
     CompletableFuture<Registered> future = discovery.register(KEY, REGISTRATION);
 
     assertEquals(
-        2, ledger.submitted().size(), "the second command does not wait for the first's reply");
+        2, store.submitted().size(), "the second command does not wait for the first's reply");
     get(future);
   }
 
@@ -111,7 +112,7 @@ class DiscoveryTest {
     assertSame(before.tree(), state().tree());
     assertEquals(before.revision(), state().revision());
     assertEquals(before.revision(), second.revision());
-    assertEquals(2, ledger.submitted().size(), "only the first registration submits commands");
+    assertEquals(2, store.submitted().size(), "only the first registration submits commands");
     assertEquals(List.of(first.session()), heartbeats.heard());
   }
 
@@ -158,14 +159,14 @@ class DiscoveryTest {
   @Test
   void refusesAnUnknownNamespace() {
     assertEquals(
-        DiscoveryException.Reason.UNKNOWN_NAMESPACE,
+        ErrorCode.UNKNOWN_NAMESPACE,
         refused(discovery.register(new InstanceKey("nowhere", "cart", "1"), REGISTRATION)));
-    assertTrue(ledger.submitted().isEmpty());
+    assertTrue(store.submitted().isEmpty());
   }
 
   @Test
   void registersInANamespaceThatThisNodeHasNotHeardOfYet() {
-    ledger.lag();
+    store.lag();
     List<Change> changes =
         List.of(
             new Change.Ensure(NamespaceNodes.path("new"), Life.persistent()),
@@ -186,7 +187,7 @@ class DiscoveryTest {
     assertTrue(
         get(local.submit(new Command.Transact(List.of(), List.of(fill)))) instanceof Reply.Done);
 
-    RefusedException refused = (RefusedException) failure(discovery.register(KEY, REGISTRATION));
+    RejectedException refused = (RejectedException) failure(discovery.register(KEY, REGISTRATION));
     assertEquals(Refusal.DATA_BUDGET, refused.refused().why());
     assertTrue(state().sessions().isEmpty());
   }
@@ -195,7 +196,7 @@ class DiscoveryTest {
 
   @Test
   void twoRegistrationsAtOnceLeaveOneInstanceAndOneSession() {
-    ledger.beforeNextCommand(() -> get(other.register(KEY, REGISTRATION)));
+    store.beforeNextCommand(() -> get(other.register(KEY, REGISTRATION)));
     Registered registered = get(discovery.register(KEY, CHANGED));
 
     assertTrue(node().data().utf8().contains("10.0.0.2"), "the last one wins");
@@ -206,7 +207,7 @@ class DiscoveryTest {
   @Test
   void registersAnewWhenTheSessionDiesBetweenReadAndWrite() {
     Registered first = get(discovery.register(KEY, REGISTRATION));
-    ledger.lag();
+    store.lag();
     end(first.session());
     Registered second = get(discovery.register(KEY, REGISTRATION));
 
@@ -218,18 +219,18 @@ class DiscoveryTest {
   @Test
   void aLaggingNodeDoesNotAcknowledgeAHeartbeatOfARemovedInstance() {
     get(discovery.register(KEY, REGISTRATION));
-    ledger.lag();
+    store.lag();
     get(other.deregister(KEY, null));
 
     Throwable failure = get(discovery.renew(KEY).handle((renewed, error) -> error));
     assertEquals(
-        DiscoveryException.unknownInstance(KEY).getMessage(), failure.getCause().getMessage());
+        DiscoveryErrors.unknownInstance(KEY).getMessage(), failure.getCause().getMessage());
   }
 
   @Test
   void registersAnewWhenTheSessionDiesBeforeAChange() {
     Registered first = get(discovery.register(KEY, REGISTRATION));
-    ledger.beforeNextCommand(() -> end(first.session()));
+    store.beforeNextCommand(() -> end(first.session()));
 
     assertTrue(get(discovery.register(KEY, CHANGED)).created());
     assertTrue(node().data().utf8().contains("10.0.0.2"));
@@ -237,8 +238,8 @@ class DiscoveryTest {
 
   @Test
   void triesAgainWhenItsNewSessionDiesBeforeTheNodeIsThere() {
-    ledger.beforeNextCommand(() -> {});
-    ledger.beforeNextCommand(
+    store.beforeNextCommand(() -> {});
+    store.beforeNextCommand(
         () -> state().sessions().keySet().forEach(this::end)); // between the two commands
     Registered registered = get(discovery.register(KEY, REGISTRATION));
 
@@ -249,7 +250,7 @@ class DiscoveryTest {
   @Test
   void aRepeatedRegistrationThatReadOldStateUndoesWhatAnotherChanged() {
     get(discovery.register(KEY, REGISTRATION));
-    ledger.lag();
+    store.lag();
     get(other.register(KEY, CHANGED));
     get(discovery.register(KEY, REGISTRATION));
 
@@ -260,7 +261,7 @@ class DiscoveryTest {
 
   @Test
   void doesNotBringBackANamespaceThatIsDeletedMeanwhile() {
-    ledger.beforeNextCommand(
+    store.beforeNextCommand(
         () ->
             get(
                 local.submit(
@@ -270,9 +271,7 @@ class DiscoveryTest {
                             new Change.DeleteSubtree(NamespaceNodes.services("shop")),
                             new Change.Delete(NamespaceNodes.path("shop")))))));
 
-    assertEquals(
-        DiscoveryException.Reason.UNKNOWN_NAMESPACE,
-        refused(discovery.register(KEY, REGISTRATION)));
+    assertEquals(ErrorCode.UNKNOWN_NAMESPACE, refused(discovery.register(KEY, REGISTRATION)));
     assertNull(state().tree().find(Path.of("/services/shop")));
     assertTrue(state().sessions().isEmpty());
   }
@@ -283,11 +282,11 @@ class DiscoveryTest {
     for (int i = 0; i < 4 * DiscoveryLimits.ATTEMPTS_MAX; i++) {
       Registration rival =
           REGISTRATION.with(new Presence.Lease(DiscoveryLimits.TTL_MILLIS_MIN + i));
-      ledger.beforeNextCommand(() -> get(other.register(KEY, rival)));
+      store.beforeNextCommand(() -> get(other.register(KEY, rival)));
     }
 
     assertEquals(
-        DiscoveryException.Reason.CONTENTION,
+        ErrorCode.CONTENTION,
         refused(discovery.register(KEY, REGISTRATION.with(new Presence.Lease(90_000)))));
     assertEquals(1, state().sessions().size(), "none of the attempts leaves a session");
   }
@@ -308,13 +307,13 @@ class DiscoveryTest {
 
   @Test
   void refusesToRenewWhatIsNotRegistered() {
-    assertEquals(DiscoveryException.Reason.UNKNOWN_INSTANCE, refused(discovery.renew(KEY)));
+    assertEquals(ErrorCode.UNKNOWN_INSTANCE, refused(discovery.renew(KEY)));
     assertTrue(heartbeats.heard().isEmpty());
   }
 
   @Test
   void renewsWhatAnotherNodeRegisteredAMomentAgo() {
-    ledger.lag();
+    store.lag();
     Registered registered = get(other.register(KEY, REGISTRATION));
 
     assertEquals(registered.session(), get(discovery.renew(KEY)).session());
@@ -323,7 +322,7 @@ class DiscoveryTest {
   @Test
   void refusesToRenewWhatHasNoLease() {
     get(discovery.register(KEY, PERSISTENT));
-    assertEquals(DiscoveryException.Reason.NO_LEASE, refused(discovery.renew(KEY)));
+    assertEquals(ErrorCode.NO_LEASE, refused(discovery.renew(KEY)));
   }
 
   // ---- persistent, or bound to a session
@@ -357,7 +356,7 @@ class DiscoveryTest {
     State before = state();
     get(discovery.register(KEY, bound));
     assertSame(before.tree(), state().tree());
-    assertEquals(DiscoveryException.Reason.NO_LEASE, refused(discovery.renew(KEY)));
+    assertEquals(ErrorCode.NO_LEASE, refused(discovery.renew(KEY)));
 
     get(discovery.deregister(KEY, null));
     assertNull(node());
@@ -380,27 +379,27 @@ class DiscoveryTest {
   @Test
   void bindsToNoSessionWithoutItsSecret() {
     Sessions.Opened opened = get(sessions.open(5_000, "test"));
-    SessionException refused =
-        (SessionException)
+    MusterException refused =
+        (MusterException)
             failure(
                 discovery.register(
                     KEY, REGISTRATION.with(new Presence.Bound(opened.id(), "00".repeat(16)))));
 
-    assertEquals(SessionException.Reason.WRONG_SECRET, refused.reason());
+    assertEquals(ErrorCode.INVALID_SECRET, refused.code());
     assertNull(node());
   }
 
   @Test
   void refusesASessionThatEndsBetweenReadAndWrite() {
     Sessions.Opened opened = get(sessions.open(5_000, "test"));
-    ledger.beforeNextCommand(() -> end(opened.id()));
-    SessionException refused =
-        (SessionException)
+    store.beforeNextCommand(() -> end(opened.id()));
+    MusterException refused =
+        (MusterException)
             failure(
                 discovery.register(
                     KEY, REGISTRATION.with(new Presence.Bound(opened.id(), opened.secret()))));
 
-    assertEquals(SessionException.Reason.NO_SESSION, refused.reason());
+    assertEquals(ErrorCode.UNKNOWN_SESSION, refused.code());
     assertNull(node());
   }
 
@@ -413,19 +412,18 @@ class DiscoveryTest {
 
     assertNull(node());
     assertTrue(state().sessions().isEmpty());
-    assertEquals(
-        DiscoveryException.Reason.UNKNOWN_INSTANCE, refused(discovery.deregister(KEY, null)));
+    assertEquals(ErrorCode.UNKNOWN_INSTANCE, refused(discovery.deregister(KEY, null)));
   }
 
   @Test
   void deregistersOnlyTheRevisionDemanded() {
     Registered first = get(discovery.register(KEY, REGISTRATION));
     Registered second = get(discovery.register(KEY, CHANGED));
-    DiscoveryException conflict =
-        (DiscoveryException) failure(discovery.deregister(KEY, first.modifiedRevision()));
+    MusterException conflict =
+        (MusterException) failure(discovery.deregister(KEY, first.modifiedRevision()));
 
-    assertEquals(DiscoveryException.Reason.REVISION_CONFLICT, conflict.reason());
-    assertEquals(second.modifiedRevision(), conflict.actual());
+    assertEquals(ErrorCode.REVISION_CONFLICT, conflict.code());
+    assertEquals(second.modifiedRevision(), conflict.member("actual"));
     get(discovery.deregister(KEY, second.modifiedRevision()));
     assertNull(node());
   }
@@ -433,7 +431,7 @@ class DiscoveryTest {
   @Test
   void deregistersTheInstanceThatWasReplacedMeanwhile() {
     get(discovery.register(KEY, REGISTRATION));
-    ledger.beforeNextCommand(
+    store.beforeNextCommand(
         () -> get(other.register(KEY, REGISTRATION.with(new Presence.Lease(60_000)))));
     get(discovery.deregister(KEY, null));
 
@@ -463,8 +461,8 @@ class DiscoveryTest {
     }
   }
 
-  private static DiscoveryException.Reason refused(CompletableFuture<?> future) {
-    return ((DiscoveryException) failure(future)).reason();
+  private static ErrorCode refused(CompletableFuture<?> future) {
+    return ((MusterException) failure(future)).code();
   }
 
   private static Throwable failure(CompletableFuture<?> future) {

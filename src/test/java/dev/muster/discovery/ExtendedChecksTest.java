@@ -4,15 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Command;
-import dev.muster.core.Feature;
-import dev.muster.core.Path;
-import dev.muster.discovery.check.CheckHeaders;
-import dev.muster.discovery.check.CheckSpec;
-import dev.muster.discovery.check.CheckTerms;
-import dev.muster.discovery.check.StatusRanges;
-import dev.muster.discovery.check.StoredChecks;
+import dev.muster.discovery.health.check.CheckHeaders;
+import dev.muster.discovery.health.check.CheckSpec;
+import dev.muster.discovery.health.check.CheckTerms;
+import dev.muster.discovery.health.check.StatusRanges;
+import dev.muster.discovery.health.check.StoredChecks;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.Path;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -35,10 +35,10 @@ class ExtendedChecksTest extends LeaseWorld {
   void aCheckThatAnOlderMemberCannotReadNeedsTheFeature() {
     Registration registration = Registration.of("127.0.0.1", 80).with(List.of(WITH_BODY));
     assertThrows(
-        InvalidInstanceException.class, () -> registration.guards(KEY, null, ledger.local()));
+        InvalidInstanceException.class, () -> registration.guards(KEY, null, store.local()));
 
     done(new Command.EnableFeature(Feature.EXTENDED_CATALOG));
-    assertFalse(registration.guards(KEY, null, ledger.local()).isEmpty());
+    assertFalse(registration.guards(KEY, null, store.local()).isEmpty());
   }
 
   @Test
@@ -60,6 +60,6 @@ class ExtendedChecksTest extends LeaseWorld {
     lead();
     alive.clear();
     run(4 * TTL);
-    assertEquals(Health.CRITICAL, InstanceStatus.health(ledger.local().tree().find(check)));
+    assertEquals(Health.CRITICAL, InstanceStatus.health(store.local().tree().find(check)));
   }
 }

@@ -5,13 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.ledger.LocalLedger;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.replicated.LocalStore;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
@@ -24,9 +25,9 @@ class HostsTest {
   private static final Path CART = InstanceKey.servicePath("default", "cart");
   private static final String HOST = "10.0.0.1";
 
-  private final LocalLedger log = new LocalLedger(() -> 1_000, Runnable::run);
-  private final InterleavedLedger ledger = new InterleavedLedger(log);
-  private final Hosts hosts = new Hosts(ledger, new Verdicts(ledger, () -> 1_000), Runnable::run);
+  private final LocalStore log = new LocalStore(() -> 1_000, Runnable::run);
+  private final InterleavedStore store = new InterleavedStore(log);
+  private final Hosts hosts = new Hosts(store, new Verdicts(store, () -> 1_000), Runnable::run);
   private final Hosts others = new Hosts(log, new Verdicts(log, () -> 1_000), Runnable::run);
 
   @BeforeEach
@@ -79,22 +80,22 @@ class HostsTest {
     assertEquals(0, out());
     CompletionException unknown =
         assertThrows(CompletionException.class, () -> hosts.end(HOST).join());
-    assertTrue(unknown.getCause() instanceof DiscoveryException);
+    assertTrue(unknown.getCause() instanceof MusterException);
   }
 
   @Test
   void whatBeginsWhileItEndsIsOut() {
     hosts.begin(HOST, "disk").join();
-    ledger.beforeNextCommand(() -> {}); // the end itself
-    ledger.beforeNextCommand(() -> others.begin(HOST, "disk again").join());
+    store.beforeNextCommand(() -> {}); // the end itself
+    store.beforeNextCommand(() -> others.begin(HOST, "disk again").join());
     hosts.end(HOST).join();
     assertEquals(1_200, out());
   }
 
   @Test
   void whatEndsWhileItBeginsIsNotOut() {
-    ledger.beforeNextCommand(() -> {}); // the beginning itself
-    ledger.beforeNextCommand(() -> others.end(HOST).join());
+    store.beforeNextCommand(() -> {}); // the beginning itself
+    store.beforeNextCommand(() -> others.end(HOST).join());
     hosts.begin(HOST, "disk").join();
     assertEquals(0, out());
   }

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Command;
-import dev.muster.core.Feature;
-import dev.muster.core.LimitExceededException;
-import dev.muster.discovery.check.AddressPolicy;
-import dev.muster.duty.MemoryHeartbeats;
-import dev.muster.session.Sessions;
+import dev.muster.discovery.health.check.AddressPolicy;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.leader.MemoryHeartbeats;
+import dev.muster.store.session.Sessions;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -28,8 +28,8 @@ class InstanceLimitsTest extends LeaseWorld {
   private final MemoryHeartbeats heartbeats = new MemoryHeartbeats();
   private final Discovery discovery =
       new Discovery(
-          ledger,
-          new Sessions(ledger, heartbeats),
+          store,
+          new Sessions(store, heartbeats),
           heartbeats,
           AddressPolicy.NONE,
           new InstanceLimits(300, 70, 10_000),
@@ -53,10 +53,10 @@ class InstanceLimitsTest extends LeaseWorld {
   void waitsUntilEveryMemberCanReadTheInstance(InstanceKey key, Instance instance) {
     assertInstanceOf(InvalidInstanceException.class, failure(key, instance));
     assertThrows(
-        InvalidInstanceException.class, () -> Discovery.admit(key, instance, ledger.local()));
+        InvalidInstanceException.class, () -> Discovery.admit(key, instance, store.local()));
     done(new Command.EnableFeature(Feature.EXTENDED_CATALOG));
     register(key, instance);
-    assertEquals(instance, StoredInstance.decode(ledger.local().tree().find(key.path()).data()));
+    assertEquals(instance, StoredInstance.decode(store.local().tree().find(key.path()).data()));
   }
 
   @Test

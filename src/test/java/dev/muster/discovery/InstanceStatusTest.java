@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Life;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
-import dev.muster.core.Stat;
 import dev.muster.discovery.InstanceStatus.HealthChange;
 import dev.muster.discovery.InstanceStatus.Kept;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Stat;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.LimitExceededException;
-import dev.muster.discovery.check.CheckSpec;
-import dev.muster.discovery.check.CheckTerms;
-import dev.muster.discovery.check.StoredChecks;
+import dev.muster.discovery.health.check.CheckSpec;
+import dev.muster.discovery.health.check.CheckTerms;
+import dev.muster.discovery.health.check.StoredChecks;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.LimitExceededException;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

@@ -8,10 +8,10 @@ import org.junit.jupiter.api.Test;
 
 /** What instances tell of themselves, to nodes that lag. */
 class LeaseReportsTest extends LeaseWorld {
-  private final InterleavedLedger lagging = new InterleavedLedger(ledger);
+  private final InterleavedStore lagging = new InterleavedStore(store);
   private final LeaseReports elsewhere =
       new LeaseReports(lagging, new Verdicts(lagging, () -> clock), () -> clock);
-  private final LeaseReports here = new LeaseReports(ledger, verdicts, () -> clock);
+  private final LeaseReports here = new LeaseReports(store, verdicts, () -> clock);
   private final InstanceKey key = new InstanceKey("default", SERVICE, "i1");
 
   @Test

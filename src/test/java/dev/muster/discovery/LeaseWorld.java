@@ -2,18 +2,18 @@ package dev.muster.discovery;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.duty.SessionExpiry;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.leader.SessionExpiry;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.LocalStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,10 +30,10 @@ abstract class LeaseWorld {
   static final Path PATH = InstanceKey.servicePath("default", SERVICE);
 
   long clock = 1_000_000;
-  final LocalLedger ledger = new LocalLedger(() -> clock, Runnable::run);
-  final Verdicts verdicts = new Verdicts(ledger, () -> clock);
-  Leases leases = new Leases(ledger, verdicts, () -> clock);
-  SessionExpiry expiry = new SessionExpiry(ledger, leases);
+  final LocalStore store = new LocalStore(() -> clock, Runnable::run);
+  final Verdicts verdicts = new Verdicts(store, () -> clock);
+  Leases leases = new Leases(store, verdicts, () -> clock);
+  SessionExpiry expiry = new SessionExpiry(store, leases);
   final Set<Long> alive = new TreeSet<>();
   long now;
   int terms;
@@ -50,11 +50,11 @@ abstract class LeaseWorld {
 
   @AfterEach
   void close() {
-    ledger.close();
+    store.close();
   }
 
   void done(Command command) {
-    Reply reply = ledger.submitElsewhere(command);
+    Reply reply = store.submitElsewhere(command);
     assertTrue(reply instanceof Reply.Done, () -> command + ": " + reply);
   }
 
@@ -67,23 +67,26 @@ abstract class LeaseWorld {
    * @param between the beginnings of the two duties, which are in the order of the product
    */
   void lead(Runnable between) {
-    leases = new Leases(ledger, verdicts, () -> clock);
-    expiry = new SessionExpiry(ledger, leases);
-    State state = ledger.local();
-    Node last = state.tree().find(Tenure.PATH);
+    leases = new Leases(store, verdicts, () -> clock);
+    expiry = new SessionExpiry(store, leases);
+    State state = store.local();
+    Node last = state.tree().find(LeaderTerm.PATH);
     done(
         new Command.Transact(
             List.of(),
             List.of(
-                new Change.Ensure(Tenure.PATH.parent(), Life.persistent()),
+                new Change.Ensure(LeaderTerm.PATH.parent(), Life.persistent()),
                 new Change.Put(
-                    Tenure.PATH, Bytes.utf8("leader " + terms++), Change.attributes(Map.of())))));
+                    LeaderTerm.PATH,
+                    Bytes.utf8("leader " + terms++),
+                    Change.attributes(Map.of())))));
     assertTrue(last == null || terms > 1);
-    Tenure tenure = new Tenure(ledger.local().tree().find(Tenure.PATH).stat().modifiedRevision());
+    LeaderTerm leaderTerm =
+        new LeaderTerm(store.local().tree().find(LeaderTerm.PATH).stat().modifiedRevision());
     now = 0;
-    leases.begin(tenure);
+    leases.begin(leaderTerm);
     between.run();
-    expiry.begin(tenure);
+    expiry.begin(leaderTerm);
     between.run();
     tick();
   }
@@ -148,7 +151,7 @@ abstract class LeaseWorld {
   }
 
   Node node(long id) {
-    return ledger.local().tree().find(PATH.child("i" + id));
+    return store.local().tree().find(PATH.child("i" + id));
   }
 
   Health health(long id) {
@@ -164,11 +167,11 @@ abstract class LeaseWorld {
   }
 
   Stream<Node> instances() {
-    return InstanceKey.instances(ledger.local().tree().find(PATH)).values().stream();
+    return InstanceKey.instances(store.local().tree().find(PATH)).values().stream();
   }
 
   Node guard() {
-    return ledger.local().tree().find(Protection.pathOf(PATH));
+    return store.local().tree().find(Protection.pathOf(PATH));
   }
 
   void set(Path service, String settings) {

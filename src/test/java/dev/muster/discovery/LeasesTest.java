@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Node;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Node;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -143,7 +143,7 @@ class LeasesTest extends LeaseWorld {
     assertEquals(100, served());
     Node guard = guard();
     assertNotNull(guard);
-    Protection protection = Protection.of(ledger.local().tree().find(PATH));
+    Protection protection = Protection.of(store.local().tree().find(PATH));
     assertEquals(60, protection.lost());
     assertEquals(100, protection.of());
     assertEquals(1, leases.protectedServices());

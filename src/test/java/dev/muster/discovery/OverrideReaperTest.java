@@ -2,8 +2,8 @@ package dev.muster.discovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.core.Command;
-import dev.muster.duty.Tenure;
+import dev.muster.store.core.Command;
+import dev.muster.store.leader.LeaderTerm;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -18,10 +18,11 @@ class OverrideReaperTest extends LeaseWorld {
     List<InstanceKey> keys =
         Stream.of("i1", "i2", "i3").map(id -> new InstanceKey("default", SERVICE, id)).toList();
     keys.forEach(
-        key -> InstanceOverrides.edit(ledger, InstanceLimits.DEFAULT, key, new Disable()).join());
+        key -> InstanceOverrides.edit(store, InstanceLimits.DEFAULT, key, new Disable()).join());
     lead();
-    var reaper = new OverrideReaper(ledger);
-    reaper.begin(new Tenure(ledger.local().tree().find(Tenure.PATH).stat().modifiedRevision()));
+    var reaper = new OverrideReaper(store);
+    reaper.begin(
+        new LeaderTerm(store.local().tree().find(LeaderTerm.PATH).stat().modifiedRevision()));
 
     done(new Command.CloseSessions(List.of(), List.of(2L, 3L)));
     for (long at = 0; at < OverrideReaper.RETENTION_MILLIS; at += STEP) {
@@ -34,7 +35,7 @@ class OverrideReaperTest extends LeaseWorld {
   }
 
   private List<Map<String, String>> overrides(List<InstanceKey> keys) {
-    return keys.stream().map(key -> InstanceOverrides.find(ledger.local(), key)).toList();
+    return keys.stream().map(key -> InstanceOverrides.find(store.local(), key)).toList();
   }
 
   private static final class Disable implements InstanceOverrides.Edit {

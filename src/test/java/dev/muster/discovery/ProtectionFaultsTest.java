@@ -6,17 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.duty.SessionExpiry;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.ForwardingLedger;
-import dev.muster.ledger.UnavailableException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.leader.SessionExpiry;
+import dev.muster.store.replicated.ForwardingStore;
+import dev.muster.store.replicated.UnavailableException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -35,8 +35,8 @@ class ProtectionFaultsTest extends LeaseWorld {
 
   private void leadOverALineThatLoses() {
     lead();
-    ForwardingLedger line =
-        new ForwardingLedger(ledger) {
+    ForwardingStore line =
+        new ForwardingStore(store) {
           @Override
           public CompletableFuture<Reply> submit(Command command) {
             return command instanceof Command.Transact transact
@@ -46,12 +46,13 @@ class ProtectionFaultsTest extends LeaseWorld {
                 : super.submit(command);
           }
         };
-    Tenure tenure = new Tenure(ledger.local().tree().find(Tenure.PATH).stat().modifiedRevision());
+    LeaderTerm leaderTerm =
+        new LeaderTerm(store.local().tree().find(LeaderTerm.PATH).stat().modifiedRevision());
     leases = new Leases(line, new Verdicts(line, () -> clock), () -> clock);
     expiry = new SessionExpiry(line, leases);
     now = 0;
-    leases.begin(tenure);
-    expiry.begin(tenure);
+    leases.begin(leaderTerm);
+    expiry.begin(leaderTerm);
     tick();
   }
 
@@ -63,7 +64,7 @@ class ProtectionFaultsTest extends LeaseWorld {
   }
 
   private Node find(Path path) {
-    return ledger.local().tree().find(path);
+    return store.local().tree().find(path);
   }
 
   private long served(Path service) {
@@ -154,7 +155,7 @@ class ProtectionFaultsTest extends LeaseWorld {
       run(STEP);
     }
     assertTrue(kept() < 8_000, "not all are written");
-    new Protections(ledger).endOfService("default", SERVICE).join();
+    new Protections(store).endOfService("default", SERVICE).join();
     run(30_000);
     assertNull(guard());
     assertEquals(0, instances().count(), "all have had their grace");

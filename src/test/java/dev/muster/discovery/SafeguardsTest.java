@@ -2,9 +2,9 @@ package dev.muster.discovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Path;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -46,14 +46,14 @@ class SafeguardsTest extends LeaseWorld {
     register(1, count, "600");
     for (int i = 1; i <= count; i++) {
       Path path = PATH.child("i" + i);
-      var attributes = safeguards.in(ledger.local().tree().find(path).attributes());
+      var attributes = safeguards.in(store.local().tree().find(path).attributes());
       done(new Command.Transact(List.of(), List.of(new Change.SetAttributes(path, attributes))));
     }
   }
 
   private List<Boolean> served(int count) {
     return IntStream.rangeClosed(1, count)
-        .mapToObj(i -> ledger.local().tree().find(PATH.child("i" + i)))
+        .mapToObj(i -> store.local().tree().find(PATH.child("i" + i)))
         .map(node -> InstanceStatus.isServed(node, Health.PASSING))
         .toList();
   }

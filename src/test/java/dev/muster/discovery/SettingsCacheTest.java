@@ -4,16 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
 import dev.muster.discovery.ServiceSettings.WeightRule;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.namespace.NamespaceNodes;
-import dev.muster.selector.Selector;
+import dev.muster.format.selector.Selector;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.LocalStore;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,11 +23,11 @@ import org.pcollections.TreePMap;
 class SettingsCacheTest {
   private static final Path SERVICE = InstanceKey.servicePath("shop", "cart");
 
-  private final LocalLedger ledger = new LocalLedger();
+  private final LocalStore store = new LocalStore();
 
   @AfterEach
   void close() {
-    ledger.close();
+    store.close();
   }
 
   @BeforeEach
@@ -36,11 +36,11 @@ class SettingsCacheTest {
         List.of(
             new Change.Ensure(NamespaceNodes.path("shop"), Life.persistent()),
             new Change.Ensure(NamespaceNodes.services("shop"), Life.persistent()));
-    ledger.submit(new Command.Transact(List.of(), changes)).get();
+    store.submit(new Command.Transact(List.of(), changes)).get();
   }
 
   private void put(Path path) throws Exception {
-    ledger
+    store
         .submit(
             new Command.Transact(
                 List.of(), List.of(new Change.Put(path, Bytes.EMPTY, TreePMap.empty()))))
@@ -48,7 +48,7 @@ class SettingsCacheTest {
   }
 
   private void weigh(int weight) throws Exception {
-    new Services(ledger)
+    new Services(store)
         .change(
             "shop",
             "cart",
@@ -59,7 +59,7 @@ class SettingsCacheTest {
   }
 
   private Node service() {
-    return ledger.local().tree().find(SERVICE);
+    return store.local().tree().find(SERVICE);
   }
 
   @Test

@@ -3,20 +3,20 @@ package dev.muster.discovery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Life;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
 import dev.muster.discovery.Verdicts.Finding;
 import dev.muster.discovery.Verdicts.Outcome;
-import dev.muster.discovery.check.AddressPolicy;
-import dev.muster.duty.MemoryHeartbeats;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.namespace.NamespaceNodes;
-import dev.muster.session.Sessions;
+import dev.muster.discovery.health.check.AddressPolicy;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.leader.MemoryHeartbeats;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.session.Sessions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,13 +30,13 @@ class VerdictsTest {
   private static final String WEB = InstanceStatus.CHECK + "web";
   private static final long NOW = 77;
 
-  private final LocalLedger local = new LocalLedger();
-  private final InterleavedLedger ledger = new InterleavedLedger(local);
+  private final LocalStore local = new LocalStore();
+  private final InterleavedStore store = new InterleavedStore(local);
   private final MemoryHeartbeats heartbeats = new MemoryHeartbeats();
   private final Discovery discovery =
       new Discovery(
           local, new Sessions(local, heartbeats), heartbeats, AddressPolicy.NONE, () -> 0);
-  private final Verdicts verdicts = new Verdicts(ledger, () -> NOW);
+  private final Verdicts verdicts = new Verdicts(store, () -> NOW);
   private final Verdicts others = new Verdicts(local, () -> NOW);
 
   @BeforeEach
@@ -66,7 +66,7 @@ class VerdictsTest {
 
   @Test
   void ofTwoAtOnceNeitherIsLost() throws Exception {
-    ledger.beforeNextCommand(
+    store.beforeNextCommand(
         () -> others.report(finding(InstanceStatus.HEARTBEAT, Health.WARNING)).join());
     assertEquals(Outcome.WRITTEN, get(verdicts.report(finding(WEB, Health.CRITICAL))));
     InstanceStatus status = InstanceStatus.of(node());
@@ -77,7 +77,7 @@ class VerdictsTest {
   @Test
   void whatWasFoundOutAboutAnotherProcessIsDropped() throws Exception {
     Finding finding = finding(WEB, Health.CRITICAL);
-    ledger.beforeNextCommand(
+    store.beforeNextCommand(
         () -> {
           discovery.deregister(KEY, null).join();
           discovery.register(KEY, Registration.of("10.0.0.1", 8080)).join();

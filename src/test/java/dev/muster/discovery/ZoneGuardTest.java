@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class ZoneGuardTest extends LeaseWorld {
   }
 
   private Stream<Node> instancesOf(Path service) {
-    Node node = ledger.local().tree().find(service);
+    Node node = store.local().tree().find(service);
     return node == null ? Stream.of() : InstanceKey.instances(node).values().stream();
   }
 
@@ -59,7 +59,7 @@ class ZoneGuardTest extends LeaseWorld {
   }
 
   private Node guardOf(Path domain) {
-    return ledger.local().tree().find(domain);
+    return store.local().tree().find(domain);
   }
 
   @Test
@@ -243,11 +243,11 @@ class ZoneGuardTest extends LeaseWorld {
   void zonesAreCountedAnewWhereSomethingChanged() {
     registerBoth();
     ZoneCensus census = new ZoneCensus();
-    assertEquals(new ZoneCensus.Count(10, 10, 10, 0, 0), census.of("east", ledger.local()));
+    assertEquals(new ZoneCensus.Count(10, 10, 10, 0, 0), census.of("east", store.local()));
     set(CART, "{\"protectionThreshold\":1}");
     register(PAY, 16, 16, "east");
-    assertEquals(new ZoneCensus.Count(11, 11, 6, 0, 0), census.of("east", ledger.local()));
-    assertEquals(List.of("east", "west"), List.copyOf(census.all(ledger.local()).keySet()));
-    assertEquals(ZoneCensus.Count.NONE, census.of("north", ledger.local()));
+    assertEquals(new ZoneCensus.Count(11, 11, 6, 0, 0), census.of("east", store.local()));
+    assertEquals(List.of("east", "west"), List.copyOf(census.all(store.local()).keySet()));
+    assertEquals(ZoneCensus.Count.NONE, census.of("north", store.local()));
   }
 }

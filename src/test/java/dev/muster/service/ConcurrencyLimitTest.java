@@ -3,6 +3,8 @@ package dev.muster.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.Cancellable;
@@ -32,9 +34,9 @@ class ConcurrencyLimitTest {
                   }));
     }
     run(() -> Uni.createFrom().nothing());
-    ServiceException refused =
+    MusterException refused =
         assertThrows(
-            ServiceException.class, () -> run(() -> Uni.createFrom().item(HttpResult.of(200))));
+            MusterException.class, () -> run(() -> Uni.createFrom().item(HttpResult.of(200))));
     assertEquals(
         "This node is already running 2 searches. Try again later.",
         String.valueOf(refused.getMessage()));
@@ -54,6 +56,6 @@ class ConcurrencyLimitTest {
     run(() -> Uni.createFrom().nothing());
     assertEquals(
         ErrorCode.TOO_MANY_SEARCHES,
-        assertThrows(ServiceException.class, () -> run(() -> Uni.createFrom().nothing())).code());
+        assertThrows(MusterException.class, () -> run(() -> Uni.createFrom().nothing())).code());
   }
 }

@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.LimitExceededException;
-import dev.muster.core.Refusal;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Json;
 import dev.muster.protocol.rest.session.SessionsResource;
+import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.core.Refusal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -65,7 +67,7 @@ class ErrorsTest {
 
   @Test
   void anUnexpectedFailureShowsNothingOfItself() {
-    ServiceException problem = Errors.of(new IllegalStateException("secret detail"));
+    MusterException problem = Errors.of(new IllegalStateException("secret detail"));
     assertEquals(500, problem.status());
     assertFalse(problem.detail().contains("secret"));
     assertTrue(problem.members().containsKey("id"));
@@ -75,22 +77,22 @@ class ErrorsTest {
   void malformedJsonIsToldWithItsPlaceAndNothingOfTheParser() {
     for (String json : new String[] {"{", "{\"owner\":\"a", "{\"owner\":[1", "{} {}", "{'a'}"}) {
       byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
-      ServiceException problem =
+      MusterException problem =
           assertThrows(
-              ServiceException.class, () -> Json.decode(bytes, SessionsResource.SessionBody.class));
+              MusterException.class, () -> Json.decode(bytes, SessionsResource.SessionBody.class));
       assertFalse(problem.detail().contains("Source"), problem.detail());
       assertFalse(problem.detail().contains("REDACTED"), problem.detail());
     }
-    ServiceException problem =
+    MusterException problem =
         assertThrows(
-            ServiceException.class,
+            MusterException.class,
             () -> Json.decode(new byte[] {'{'}, SessionsResource.SessionBody.class));
     assertTrue(problem.detail().contains("line 1, column 1"), problem.detail());
   }
 
   @Test
   void limitsAreNamed() {
-    ServiceException problem =
+    MusterException problem =
         Errors.of(
             new CompletionException(new LimitExceededException("session.ttl", 1, 2, 3, "ms")));
     assertEquals(400, problem.status());

@@ -1,7 +1,7 @@
 package dev.muster.simulation;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Command;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Command;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -3,9 +3,9 @@ package dev.muster.simulation;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.core.Event;
-import dev.muster.core.Proposer;
-import dev.muster.core.Refusal;
+import dev.muster.store.core.Event;
+import dev.muster.store.core.Proposer;
+import dev.muster.store.core.Refusal;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;

@@ -1,16 +1,16 @@
 package dev.muster.simulation;
 
-import dev.muster.core.Acl;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.RandomCommands;
-import dev.muster.core.Stat;
-import dev.muster.core.State;
+import dev.muster.store.core.Acl;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.RandomCommands;
+import dev.muster.store.core.Stat;
+import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -5,10 +5,10 @@ import dev.muster.config.Outcome;
 import dev.muster.config.Writes;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Result;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.UnavailableException;
-import dev.muster.memory.Heap;
+import dev.muster.store.core.State;
+import dev.muster.store.memory.Heap;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.UnavailableException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -56,7 +56,7 @@ public final class DeliveryRecorder implements AutoCloseable {
   private static final String WITHHELD =
       "The reason is not stored because it may contain a secret.";
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final String node;
   private final LongSupplier clockMillis;
   private final Timer timer;
@@ -96,7 +96,8 @@ public final class DeliveryRecorder implements AutoCloseable {
    * @param node this node's name, which must be unique because it determines the write path
    * @param clockMillis the clock that entries are stamped with
    */
-  public static DeliveryRecorder open(Ledger ledger, String node, LongSupplier clockMillis) {
+  public static DeliveryRecorder open(
+      ReplicatedStore store, String node, LongSupplier clockMillis) {
     ScheduledThreadPoolExecutor thread =
         new ScheduledThreadPoolExecutor(
             1,
@@ -110,12 +111,12 @@ public final class DeliveryRecorder implements AutoCloseable {
         (task, delayMillis) -> {
           var unused = thread.schedule(task, delayMillis, TimeUnit.MILLISECONDS);
         };
-    return new DeliveryRecorder(ledger, node, clockMillis, timer, thread::shutdownNow);
+    return new DeliveryRecorder(store, node, clockMillis, timer, thread::shutdownNow);
   }
 
   public DeliveryRecorder(
-      Ledger ledger, String node, LongSupplier clockMillis, Timer timer, Runnable end) {
-    this.ledger = ledger;
+      ReplicatedStore store, String node, LongSupplier clockMillis, Timer timer, Runnable end) {
+    this.store = store;
     this.node = node;
     this.clockMillis = clockMillis;
     this.timer = timer;
@@ -195,7 +196,7 @@ public final class DeliveryRecorder implements AutoCloseable {
   }
 
   private void renew(Recipient recipient, long revision) {
-    State state = ledger.local();
+    State state = store.local();
     Item item = recipient.item;
     if (isNoted(recipient, revision)
         || Deliveries.refusal(state, item.namespace, item.name, revision) != null) {
@@ -234,12 +235,12 @@ public final class DeliveryRecorder implements AutoCloseable {
    */
   public CompletableFuture<Outcome> said(
       String namespace, String item, String client, long revision, @Nullable String failure) {
-    if (Deliveries.refusal(ledger.local(), namespace, item, revision) == null) {
+    if (Deliveries.refusal(store.local(), namespace, item, revision) == null) {
       return note(namespace, item, client, revision, failure);
     }
     // The node that served the revision may be ahead of this one.
-    return ledger
-        .fresh()
+    return store
+        .linearizable()
         .thenCompose(
             fresh -> {
               Outcome refused = Deliveries.refusal(fresh, namespace, item, revision);
@@ -252,7 +253,7 @@ public final class DeliveryRecorder implements AutoCloseable {
   private CompletableFuture<Outcome> note(
       String namespace, String item, String client, long revision, @Nullable String failure) {
     CompletableFuture<Outcome> told = new CompletableFuture<>();
-    boolean isKept = failure == null || !Deliveries.mayQuoteSecret(ledger.local(), namespace, item);
+    boolean isKept = failure == null || !Deliveries.mayQuoteSecret(store.local(), namespace, item);
     DeliveryRecord word =
         DeliveryRecord.of(client, revision, isKept ? failure : WITHHELD, clockMillis.getAsLong());
     Item about = new Item(namespace, item);
@@ -352,14 +353,14 @@ public final class DeliveryRecorder implements AutoCloseable {
     List<DeliveryRecord> words = lines.stream().map(Line::word).toList();
     var unused =
         CompletableFuture.completedFuture(words)
-            .thenCompose(said -> Writes.run(ledger, state -> add(state, item, said)))
+            .thenCompose(said -> Writes.run(store, state -> add(state, item, said)))
             .whenComplete((outcome, failure) -> written(item, lines, outcome, failure));
   }
 
   private Writes.Decision add(State state, Item item, List<DeliveryRecord> words) {
     return DeliveryPages.add(
         state,
-        ledger.capacityBytes(),
+        store.capacityBytes(),
         item.namespace,
         item.name,
         node,

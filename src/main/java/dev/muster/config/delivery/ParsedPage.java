@@ -4,8 +4,8 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Result;
-import dev.muster.core.Node;
-import dev.muster.memory.Heap;
+import dev.muster.store.core.Node;
+import dev.muster.store.memory.Heap;
 import java.util.Comparator;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package dev.muster.config.effective;
 
 import dev.muster.config.item.ConfigPages;
 import dev.muster.config.item.Content;
-import dev.muster.core.Node;
-import dev.muster.core.State;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

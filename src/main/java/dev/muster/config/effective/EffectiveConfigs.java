@@ -2,7 +2,7 @@ package dev.muster.config.effective;
 
 import dev.muster.config.item.Content;
 import dev.muster.config.secret.Secrets;
-import dev.muster.core.State;
+import dev.muster.store.core.State;
 import jakarta.inject.Singleton;
 import java.util.Set;
 import java.util.function.Predicate;

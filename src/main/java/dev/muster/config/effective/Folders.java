@@ -1,9 +1,9 @@
 package dev.muster.config.effective;
 
 import com.google.re2j.Pattern;
-import dev.muster.core.Node;
-import dev.muster.core.State;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

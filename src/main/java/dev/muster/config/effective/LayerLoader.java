@@ -3,13 +3,13 @@ package dev.muster.config.effective;
 import static dev.muster.config.effective.EffectiveException.checkLimit;
 
 import dev.muster.config.effective.EffectiveException.Place;
-import dev.muster.config.effective.EffectiveException.Reason;
 import dev.muster.config.effective.Layers.Ignored;
 import dev.muster.config.item.Content;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
-import dev.muster.core.Node;
-import dev.muster.core.State;
+import dev.muster.error.ErrorCode;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -92,7 +92,7 @@ final class LayerLoader {
     ParsedItem parsed = reader.read(item, node);
     if (parsed.fault() != null) {
       throw new EffectiveException(
-              Reason.UNREADABLE_LAYER,
+              ErrorCode.UNREADABLE_LAYER,
               "%s, line %d: %s".formatted(item, parsed.fault().line(), parsed.fault().message()))
           .with("item", item)
           .with("line", parsed.fault().line());

@@ -3,11 +3,11 @@ package dev.muster.config.effective;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.config.item.Content;
-import dev.muster.core.Bytes;
-import dev.muster.core.Node;
 import dev.muster.format.Format;
 import dev.muster.format.parse.Document;
-import dev.muster.memory.Heap;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Node;
+import dev.muster.store.memory.Heap;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,13 +3,13 @@ package dev.muster.config.effective;
 import static dev.muster.config.effective.EffectiveException.checkLimit;
 
 import dev.muster.config.effective.EffectiveException.Place;
-import dev.muster.config.effective.EffectiveException.Reason;
 import dev.muster.config.effective.LayerLoader.Loaded;
 import dev.muster.config.item.Configs;
-import dev.muster.core.Node;
-import dev.muster.core.State;
+import dev.muster.error.ErrorCode;
 import dev.muster.format.Property;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -251,7 +251,7 @@ final class SpringSearch {
         }
       } else if (!group.startsWith("optional:")) {
         throw new EffectiveException(
-                Reason.UNKNOWN_INCLUDE,
+                ErrorCode.UNKNOWN_INCLUDE,
                 "%s, line %d: An import must end in .yml, .yaml, .properties, .xml or a slash."
                     .formatted(place.item(), place.line()))
             .with("item", place.item())

@@ -1,7 +1,7 @@
 package dev.muster.config.effective;
 
 import dev.muster.config.item.ItemMetadata;
-import dev.muster.core.Node;
+import dev.muster.store.core.Node;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.muster.config.history;
 
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.namespace.NamespaceNodes;
-import dev.muster.namespace.Segments;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.namespace.Segments;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;

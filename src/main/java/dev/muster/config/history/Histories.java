@@ -8,15 +8,15 @@ import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Edits;
 import dev.muster.config.item.Preconditions;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Precondition;
-import dev.muster.namespace.NamespaceNodes;
-import dev.muster.namespace.Segments;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.namespace.Segments;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -82,8 +82,8 @@ public final class Histories {
 
   /** Deletes an item's superseded releases, or the whole history of a deleted item. */
   public static CompletableFuture<Outcome> purge(
-      Ledger ledger, String namespace, String item, Precondition precondition) {
-    return Writes.run(ledger, state -> purge(state, namespace, item, precondition));
+      ReplicatedStore store, String namespace, String item, Precondition precondition) {
+    return Writes.run(store, state -> purge(state, namespace, item, precondition));
   }
 
   private static Writes.Decision purge(

@@ -1,12 +1,12 @@
 package dev.muster.config.history;
 
-import dev.muster.core.Command;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -36,7 +36,7 @@ final class HistoryEviction {
   private static final int IN_FLIGHT_MAX = 256;
   private static final long LOG_INTERVAL_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Executor executor;
   private final AtomicLong evictions = new AtomicLong();
 
@@ -56,8 +56,8 @@ final class HistoryEviction {
    *
    * @param executor runs the scans
    */
-  HistoryEviction(Ledger ledger, Executor executor) {
-    this.ledger = ledger;
+  HistoryEviction(ReplicatedStore store, Executor executor) {
+    this.store = store;
     this.executor = executor;
   }
 
@@ -72,7 +72,7 @@ final class HistoryEviction {
    * @param urgent whether a write was rejected, so that even a small gain is worth a scan
    */
   CompletableFuture<Void> run(long incomingBytes, boolean urgent) {
-    if (!isNeeded(ledger.local(), incomingBytes)) {
+    if (!isNeeded(store.local(), incomingBytes)) {
       return CompletableFuture.completedFuture(null);
     }
     CompletableFuture<Void> running;
@@ -90,7 +90,7 @@ final class HistoryEviction {
   }
 
   private synchronized CompletableFuture<Void> joinOrStart(long incomingBytes, boolean urgent) {
-    if (round.isDone() && isWorthScanning(ledger.local(), urgent)) {
+    if (round.isDone() && isWorthScanning(store.local(), urgent)) {
       round =
           CompletableFuture.supplyAsync(() -> plan(incomingBytes), executor)
               .thenCompose(commands -> submit(commands, 0))
@@ -117,7 +117,7 @@ final class HistoryEviction {
   }
 
   private List<Command.Transact> plan(long incomingBytes) {
-    State state = ledger.local();
+    State state = store.local();
     if (!isNeeded(state, incomingBytes)) {
       return List.of();
     }
@@ -134,7 +134,7 @@ final class HistoryEviction {
         LOG.warnf(
             "Evicting history before its retention ends, because the data uses %d of %d bytes."
                 + " Retain less history, or raise the data budget and the heap",
-            size, ledger.capacityBytes());
+            size, store.capacityBytes());
       }
     }
     return commands;
@@ -148,7 +148,7 @@ final class HistoryEviction {
     int to = Math.min(commands.size(), from + IN_FLIGHT_MAX);
     return CompletableFuture.allOf(
             commands.subList(from, to).stream()
-                .map(command -> ledger.submit(command).thenAccept(this::count))
+                .map(command -> store.submit(command).thenAccept(this::count))
                 .toArray(CompletableFuture[]::new))
         .thenCompose(done -> submit(commands, to));
   }
@@ -160,7 +160,7 @@ final class HistoryEviction {
   }
 
   long percentOfCapacity(int percent) {
-    return ledger.capacityBytes() * percent / 100;
+    return store.capacityBytes() * percent / 100;
   }
 
   /** Returns the revision that last changed any history. */

@@ -1,16 +1,16 @@
 package dev.muster.config.history;
 
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.duty.Duty;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.Ledger;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.LeaderTask;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * batches because they may be too large for one revision. Ages compare the writing node's clock
  * with the leader's.
  */
-public final class HistoryReaper implements Duty {
+public final class HistoryReaper implements LeaderTask {
   static final long PAUSE_MILLIS = 60_000;
 
   /** Histories scanned per tick. The next tick resumes from there. */
@@ -39,13 +39,13 @@ public final class HistoryReaper implements Duty {
   /** Nodes of a deleted namespace removed per transaction. The next tick removes more. */
   static final int REMAINS_AT_ONCE_MAX = 2_000;
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final LongSupplier clockMillis;
 
   /** Guarded by this, because replies arrive on other threads. */
   private final Set<Path> underWay = new HashSet<>();
 
-  private Tenure tenure = new Tenure(0);
+  private LeaderTerm leaderTerm = new LeaderTerm(0);
   private long nextPassMillis;
 
   /** With {@link #history}, the position at which the scan resumes; empty at the start. */
@@ -60,14 +60,14 @@ public final class HistoryReaper implements Duty {
   /**
    * @param clockMillis the clock that entries are stamped with
    */
-  public HistoryReaper(Ledger ledger, LongSupplier clockMillis) {
-    this.ledger = ledger;
+  public HistoryReaper(ReplicatedStore store, LongSupplier clockMillis) {
+    this.store = store;
     this.clockMillis = clockMillis;
   }
 
   @Override
-  public synchronized void begin(Tenure newTenure) {
-    tenure = newTenure;
+  public synchronized void begin(LeaderTerm newTenure) {
+    leaderTerm = newTenure;
     nextPassMillis = 0;
     tidyRevision = -1;
     goOnAt("", "");
@@ -81,7 +81,7 @@ public final class HistoryReaper implements Duty {
 
   @Override
   public synchronized void tick(long tenureMillis) {
-    State state = ledger.local();
+    State state = store.local();
     Node all = state.tree().find(Releases.ALL);
     if (all != null) {
       dropRemains(state, all);
@@ -120,7 +120,7 @@ public final class HistoryReaper implements Duty {
 
   /** Returns a command that removes the next batch. A deleted namespace has no other writers. */
   private Command remains(String name, Path path, Node histories) {
-    List<Guard> guards = List.of(tenure.fence(), new Guard.Absent(NamespaceNodes.path(name)));
+    List<Guard> guards = List.of(leaderTerm.fence(), new Guard.Absent(NamespaceNodes.path(name)));
     if (histories.subtreeNodes() <= REMAINS_AT_ONCE_MAX) {
       return new Command.Transact(guards, List.of(new Change.DeleteSubtree(path)));
     }
@@ -179,7 +179,7 @@ public final class HistoryReaper implements Duty {
     if (releases.children().isEmpty() || underWay.contains(path)) {
       return null;
     }
-    List<Guard> guards = new ArrayList<>(List.of(tenure.fence(), asSet));
+    List<Guard> guards = new ArrayList<>(List.of(leaderTerm.fence(), asSet));
     if (retention.isOver(releases, now)) {
       // A concurrent restore adds a release, which fails this guard.
       guards.add(new Guard.Unchanged(path, releases.stat().subtreeRevision()));
@@ -196,12 +196,12 @@ public final class HistoryReaper implements Duty {
 
   private void propose(Path path, Command command) {
     underWay.add(path);
-    Tenure proposedIn = tenure;
-    var unused = ledger.submit(command).whenComplete((reply, failed) -> settled(proposedIn, path));
+    LeaderTerm proposedIn = leaderTerm;
+    var unused = store.submit(command).whenComplete((reply, failed) -> settled(proposedIn, path));
   }
 
-  private synchronized void settled(Tenure proposedIn, Path path) {
-    if (proposedIn.equals(tenure)) {
+  private synchronized void settled(LeaderTerm proposedIn, Path path) {
+    if (proposedIn.equals(leaderTerm)) {
       underWay.remove(path);
     }
   }

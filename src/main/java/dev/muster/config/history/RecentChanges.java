@@ -2,11 +2,11 @@ package dev.muster.config.history;
 
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Publication;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.namespace.NamespaceNodes;
-import dev.muster.namespace.Segments;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.namespace.Segments;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;

@@ -1,10 +1,10 @@
 package dev.muster.config.history;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
-import dev.muster.core.State;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

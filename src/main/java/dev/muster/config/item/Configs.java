@@ -10,19 +10,20 @@ import dev.muster.config.history.Releases;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Event;
-import dev.muster.core.Guard;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
+import dev.muster.error.MusterException;
 import dev.muster.format.Format;
 import dev.muster.format.parse.Syntax;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Precondition;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Event;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.ReplicatedStore;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -49,26 +50,26 @@ public class Configs {
   /** Marks a node as an item. */
   public static final String CONTENT_TYPE = "content-type";
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Publisher publisher;
 
   @Inject
-  public Configs(Ledger ledger, Secrets secrets) {
-    this(ledger, new Publisher(ledger, secrets, false));
+  public Configs(ReplicatedStore store, Secrets secrets) {
+    this(store, new Publisher(store, secrets, false));
   }
 
   /** Creates an instance without master keys. */
-  public Configs(Ledger ledger) {
-    this(ledger, new Secrets(MasterKeys.NONE));
+  public Configs(ReplicatedStore store) {
+    this(store, new Secrets(MasterKeys.NONE));
   }
 
-  private Configs(Ledger ledger, Publisher publisher) {
-    this.ledger = ledger;
+  private Configs(ReplicatedStore store, Publisher publisher) {
+    this.store = store;
     this.publisher = publisher;
   }
 
   /** Returns a copy that writes through another store, such as a fenced one. */
-  public Configs over(Ledger other) {
+  public Configs over(ReplicatedStore other) {
     return new Configs(other, publisher.over(other));
   }
 
@@ -78,7 +79,7 @@ public class Configs {
    * does not disclose whether they guessed its content.
    */
   public Configs revealing() {
-    return new Configs(ledger, publisher.revealing());
+    return new Configs(store, publisher.revealing());
   }
 
   // ---- reading
@@ -152,7 +153,7 @@ public class Configs {
    * Validates an item and returns the rejection, or null if it is valid. Too slow for an event
    * loop.
    *
-   * @throws InvalidMetadataException if its metadata or content type is invalid
+   * @throws MusterException if its metadata or content type is invalid
    * @throws IllegalArgumentException if its name or size is invalid
    */
   public Outcome.@Nullable Refused fault(
@@ -304,7 +305,7 @@ public class Configs {
   public CompletableFuture<Outcome> delete(
       String namespace, String item, Publication publication, Precondition precondition) {
     Path path = path(namespace, item);
-    return Writes.run(ledger, state -> delete(state, namespace, path, publication, precondition));
+    return Writes.run(store, state -> delete(state, namespace, path, publication, precondition));
   }
 
   private static Writes.Decision delete(

@@ -3,11 +3,7 @@ package dev.muster.config.item;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.InvalidMetadataException;
-import dev.muster.core.Bytes;
-import dev.muster.core.LimitExceededException;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
+import dev.muster.error.MusterException;
 import dev.muster.format.Encoding;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
@@ -15,6 +11,10 @@ import dev.muster.format.Problem;
 import dev.muster.format.SourceText;
 import dev.muster.format.parse.Documents;
 import dev.muster.format.parse.PropertiesReader;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Optional;
@@ -71,13 +71,12 @@ public record Content(String type, Bytes data, boolean isSealed) {
   /**
    * Validates the content for a write. Reads skip this, because the rules may have changed.
    *
-   * @throws InvalidMetadataException if its type is invalid
+   * @throws MusterException if its type is invalid
    * @throws LimitExceededException if it is too large
    */
   public Content checked() {
     if (!isType(type)) {
-      throw new InvalidMetadataException(
-          "contentType", "The content type must be " + TYPE_RULE + ".");
+      throw MusterException.field("contentType", "The content type must be " + TYPE_RULE + ".");
     }
     Limits.atMost("node.data", data.length(), Limits.NODE_DATA_BYTES_MAX, "bytes");
     return this;

@@ -4,10 +4,10 @@ import dev.muster.config.Outcome;
 import dev.muster.config.Writes;
 import dev.muster.config.history.Releases;
 import dev.muster.config.review.ChangeRule;
-import dev.muster.core.Change;
-import dev.muster.core.Guard;
-import dev.muster.core.Node;
-import dev.muster.core.State;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

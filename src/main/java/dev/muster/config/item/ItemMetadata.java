@@ -1,11 +1,11 @@
 package dev.muster.config.item;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.InvalidMetadataException;
-import dev.muster.core.Bytes;
-import dev.muster.core.LimitExceededException;
-import dev.muster.core.Limits;
-import dev.muster.core.PlainText;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.PlainText;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
@@ -73,7 +73,7 @@ public record ItemMetadata(
   /**
    * Validates the metadata for a write. Reads skip this, because the rules may have changed.
    *
-   * @throws InvalidMetadataException naming the field and its rule
+   * @throws dev.muster.error.MusterException naming the field and its rule
    * @throws LimitExceededException naming the limit
    */
   ItemMetadata checked() {
@@ -87,7 +87,7 @@ public record ItemMetadata(
     for (Map.Entry<String, String> label : labels.entrySet()) {
       String name = checkLabelName(label.getKey());
       if (!LABEL_VALUE.matcher(label.getValue()).matches()) {
-        throw new InvalidMetadataException(
+        throw MusterException.field(
             "labels." + name, "A label value must be " + LABEL_VALUE_RULE + ".");
       }
       bytes += name.length() + label.getValue().length();
@@ -100,7 +100,7 @@ public record ItemMetadata(
     PlainText.firstFault(text)
         .ifPresent(
             fault -> {
-              throw new InvalidMetadataException(field, PlainText.describe(text, fault));
+              throw MusterException.field(field, PlainText.describe(text, fault));
             });
     Limits.atMost("item." + field, Bytes.utf8(text).length(), bytesMax, "bytes");
   }
@@ -108,11 +108,11 @@ public record ItemMetadata(
   /**
    * Validates and returns a label name.
    *
-   * @throws InvalidMetadataException if it is invalid
+   * @throws MusterException if it is invalid
    */
   public static String checkLabelName(String name) {
     if (!LABEL_NAME.matcher(name).matches()) {
-      throw new InvalidMetadataException("labels", "A label name must be " + LABEL_NAME_RULE + ".");
+      throw MusterException.field("labels", "A label name must be " + LABEL_NAME_RULE + ".");
     }
     return name;
   }

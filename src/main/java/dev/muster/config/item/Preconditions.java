@@ -3,10 +3,10 @@ package dev.muster.config.item;
 import dev.muster.config.Outcome;
 import dev.muster.config.Writes;
 import dev.muster.config.history.Releases;
-import dev.muster.core.Node;
-import dev.muster.core.Reply;
-import dev.muster.core.Stat;
-import dev.muster.ledger.Precondition;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.Stat;
+import dev.muster.store.replicated.Precondition;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the preconditions of configuration writes, and converts their replies to outcomes. */

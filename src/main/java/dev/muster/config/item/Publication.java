@@ -1,9 +1,9 @@
 package dev.muster.config.item;
 
-import dev.muster.config.InvalidMetadataException;
-import dev.muster.core.Bytes;
-import dev.muster.core.Limits;
-import dev.muster.core.PlainText;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.PlainText;
 
 /** The author and message stored with a release. Either may be empty. */
 public record Publication(String author, String message) {
@@ -26,7 +26,8 @@ public record Publication(String author, String message) {
   /**
    * Validates the fields for a write. Reads skip this, because the rules may have changed.
    *
-   * @throws InvalidMetadataException for control characters other than line breaks in the message
+   * @throws dev.muster.error.MusterException for control characters other than line breaks in the
+   *     message
    */
   public Publication checked() {
     requirePlain("author", author);
@@ -38,7 +39,7 @@ public record Publication(String author, String message) {
     PlainText.firstFault(text)
         .ifPresent(
             fault -> {
-              throw new InvalidMetadataException(field, PlainText.describe(text, fault));
+              throw MusterException.field(field, PlainText.describe(text, fault));
             });
   }
 }

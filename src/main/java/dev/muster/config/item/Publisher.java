@@ -14,21 +14,22 @@ import dev.muster.config.schema.Schemas;
 import dev.muster.config.schema.Schemas.Schema;
 import dev.muster.config.secret.SecretException;
 import dev.muster.config.secret.Secrets;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Feature;
-import dev.muster.core.Guard;
-import dev.muster.core.Life;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
+import dev.muster.error.ErrorCode;
 import dev.muster.format.Format;
 import dev.muster.format.Problem;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Precondition;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,7 @@ import org.pcollections.TreePMap;
  * be expensive. Published secrets are encrypted only here.
  */
 public final class Publisher {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Secrets secrets;
   private final boolean reveals;
   private final ContentValidator checks;
@@ -53,23 +54,24 @@ public final class Publisher {
   /**
    * @param reveals see {@link Configs#revealing}
    */
-  public Publisher(Ledger ledger, Secrets secrets, boolean reveals) {
-    this(ledger, secrets, reveals, new ContentValidator());
+  public Publisher(ReplicatedStore store, Secrets secrets, boolean reveals) {
+    this(store, secrets, reveals, new ContentValidator());
   }
 
-  private Publisher(Ledger ledger, Secrets secrets, boolean reveals, ContentValidator checks) {
-    this.ledger = ledger;
+  private Publisher(
+      ReplicatedStore store, Secrets secrets, boolean reveals, ContentValidator checks) {
+    this.store = store;
     this.secrets = secrets;
     this.reveals = reveals;
     this.checks = checks;
   }
 
-  public Publisher over(Ledger other) {
+  public Publisher over(ReplicatedStore other) {
     return new Publisher(other, secrets, reveals, checks);
   }
 
   public Publisher revealing() {
-    return new Publisher(ledger, secrets, true, checks);
+    return new Publisher(store, secrets, true, checks);
   }
 
   private record Request(
@@ -173,7 +175,7 @@ public final class Publisher {
     Path path = Configs.path(namespace, item);
     Releases.of(namespace, item); // rejects a name that is too long for its history
     Request request = new Request(namespace, item, path, edit, publication, precondition);
-    return Writes.run(ledger, edit.attemptsMax(), state -> decide(state, request));
+    return Writes.run(store, edit.attemptsMax(), state -> decide(state, request));
   }
 
   private CompletableFuture<Writes.Decision> decide(State state, Request request) {
@@ -266,7 +268,7 @@ public final class Publisher {
 
   public static SecretException withheld(String item, String why) {
     return new SecretException(
-        SecretException.Reason.WITHHELD, "Item '" + item + "' is secret: " + why + ".");
+        ErrorCode.NOT_ALLOWED, "Item '" + item + "' is secret: " + why + ".");
   }
 
   /**

@@ -18,17 +18,17 @@ import dev.muster.config.review.ChangeRule.Backing;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -51,20 +51,20 @@ public class ChangeRequests {
   /** The audit action. */
   static final String PUBLISH = "change-request.publish";
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Publisher publisher;
   private final RequestContents contents;
 
   @Inject
-  public ChangeRequests(Ledger ledger, Secrets secrets) {
-    this.ledger = ledger;
-    this.publisher = new Publisher(ledger, secrets, false);
+  public ChangeRequests(ReplicatedStore store, Secrets secrets) {
+    this.store = store;
+    this.publisher = new Publisher(store, secrets, false);
     this.contents = new RequestContents(publisher);
   }
 
   /** Creates the service without a master key. */
-  ChangeRequests(Ledger ledger) {
-    this(ledger, new Secrets(MasterKeys.NONE));
+  ChangeRequests(ReplicatedStore store) {
+    this(store, new Secrets(MasterKeys.NONE));
   }
 
   /**
@@ -192,7 +192,7 @@ public class ChangeRequests {
   public CompletableFuture<Outcome> create(
       String namespace, List<Proposal> wishes, String madeBy, Publication publication) {
     return Writes.run(
-        ledger,
+        store,
         Writes.ATTEMPTS_MAX,
         state ->
             ParseExecutor.run(
@@ -365,7 +365,7 @@ public class ChangeRequests {
       Actor actor,
       BiFunction<State, ChangeRequest, Writes.Decision> decide) {
     return Writes.run(
-        ledger,
+        store,
         Writes.ATTEMPTS_MAX,
         state ->
             ParseExecutor.run(

@@ -1,21 +1,21 @@
 package dev.muster.config.review;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.InvalidMetadataException;
 import dev.muster.config.Outcome;
 import dev.muster.config.Writes;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.PlainText;
-import dev.muster.core.State;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.PlainText;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,16 +49,16 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
     /**
      * Validates and returns this freeze.
      *
-     * @throws InvalidMetadataException if the period is empty or the reason has control characters
+     * @throws MusterException if the period is empty or the reason has control characters
      */
     Freeze checked() {
       if (untilMillis <= fromMillis) {
-        throw new InvalidMetadataException("freezes", "a freeze must end after it starts");
+        throw MusterException.field("freezes", "a freeze must end after it starts");
       }
       PlainText.firstFault(reason)
           .ifPresent(
               fault -> {
-                throw new InvalidMetadataException("freezes", PlainText.describe(reason, fault));
+                throw MusterException.field("freezes", PlainText.describe(reason, fault));
               });
       Limits.atMost(
           "freeze.reason",

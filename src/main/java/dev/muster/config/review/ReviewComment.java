@@ -3,8 +3,8 @@ package dev.muster.config.review;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.muster.core.Bytes;
-import dev.muster.core.Node;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Node;
 import java.util.List;
 
 /**

@@ -8,14 +8,14 @@ import dev.muster.config.Writes;
 import dev.muster.config.review.ChangeRequests.Actor;
 import dev.muster.config.review.ChangeRule.Backing;
 import dev.muster.config.secret.Secrets;
-import dev.muster.core.Change;
-import dev.muster.core.Guard;
-import dev.muster.core.Node;
-import dev.muster.core.State;
-import dev.muster.duty.Duty;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.UnavailableException;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.LeaderTask;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.UnavailableException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * records the reason and is unscheduled. Only attempts with an unknown outcome are retried, which
  * is safe because publishing closes the request.
  */
-public final class ScheduledRequests implements Duty {
+public final class ScheduledRequests implements LeaderTask {
   /** The delay before retrying an attempt with an unknown outcome. */
   static final long RETRY_MILLIS = 2_000;
 
@@ -43,14 +43,14 @@ public final class ScheduledRequests implements Duty {
 
   private static final Logger LOG = Logger.getLogger(ScheduledRequests.class);
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final ChangeRequests requests;
   private final StableClock clock;
 
   /** The earliest retry time of each attempted request. Guarded by this. */
   private final Map<Scheduled, Long> tried = new HashMap<>();
 
-  private Tenure tenure = new Tenure(0);
+  private LeaderTerm leaderTerm = new LeaderTerm(0);
   private long tenureMillis;
 
   /** The revision that {@link #all} was read from. */
@@ -63,17 +63,20 @@ public final class ScheduledRequests implements Duty {
    * @param monotonicMillis a monotonic clock
    */
   public ScheduledRequests(
-      Ledger ledger, Secrets secrets, LongSupplier clockMillis, LongSupplier monotonicMillis) {
-    this.ledger = ledger;
-    this.requests = new ChangeRequests(ledger, secrets);
+      ReplicatedStore store,
+      Secrets secrets,
+      LongSupplier clockMillis,
+      LongSupplier monotonicMillis) {
+    this.store = store;
+    this.requests = new ChangeRequests(store, secrets);
     this.clock = new StableClock(clockMillis, monotonicMillis);
   }
 
   private record Scheduled(String namespace, long number, long atMillis) {}
 
   @Override
-  public synchronized void begin(Tenure newTenure) {
-    tenure = newTenure;
+  public synchronized void begin(LeaderTerm newTenure) {
+    leaderTerm = newTenure;
     seen = -1;
     tried.clear();
     clock.begin();
@@ -87,7 +90,7 @@ public final class ScheduledRequests implements Duty {
   @Override
   public synchronized void tick(long newTenureMillis) {
     tenureMillis = newTenureMillis;
-    State state = ledger.local();
+    State state = store.local();
     long revision = state.tree().subtreeRevision(ChangeRequest.ALL);
     if (revision != seen) {
       seen = revision;
@@ -98,7 +101,7 @@ public final class ScheduledRequests implements Duty {
     for (Scheduled each : all) {
       if (each.atMillis <= now && tried.getOrDefault(each, 0L) <= tenureMillis) {
         tried.put(each, Long.MAX_VALUE);
-        publish(each, tenure);
+        publish(each, leaderTerm);
       }
     }
   }
@@ -124,7 +127,7 @@ public final class ScheduledRequests implements Duty {
     return found;
   }
 
-  private void publish(Scheduled due, Tenure under) {
+  private void publish(Scheduled due, LeaderTerm under) {
     Guard fence = under.fence();
     var unused =
         change(due, (state, request) -> publication(state, due, request, fence))
@@ -232,8 +235,8 @@ public final class ScheduledRequests implements Duty {
     };
   }
 
-  private synchronized void settled(Scheduled due, Tenure under) {
-    if (under.equals(tenure)) {
+  private synchronized void settled(Scheduled due, LeaderTerm under) {
+    if (under.equals(leaderTerm)) {
       tried.replace(due, tenureMillis + RETRY_MILLIS);
     }
   }

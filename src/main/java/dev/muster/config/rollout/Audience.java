@@ -1,11 +1,11 @@
 package dev.muster.config.rollout;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.core.Bytes;
-import dev.muster.core.Limits;
-import dev.muster.selector.AddressRange;
-import dev.muster.selector.Labels;
-import dev.muster.selector.Selector;
+import dev.muster.format.selector.AddressRange;
+import dev.muster.format.selector.Labels;
+import dev.muster.format.selector.Selector;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Limits;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;

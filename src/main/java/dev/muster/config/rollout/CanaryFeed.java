@@ -1,13 +1,13 @@
 package dev.muster.config.rollout;
 
 import dev.muster.config.item.Configs;
-import dev.muster.core.Event;
-import dev.muster.core.Node;
-import dev.muster.core.State;
-import dev.muster.ledger.Feed;
-import dev.muster.ledger.Ledger;
-import dev.muster.watch.Changes;
-import dev.muster.watch.Scope;
+import dev.muster.store.core.Event;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.Feed;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.watch.Changes;
+import dev.muster.store.watch.Scope;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class CanaryFeed implements Feed {
   /** The client may or may not have a canary from an earlier connection. */
   private static final long UNKNOWN = -1;
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Feed items;
   private final String namespace;
   private final Predicate<String> isWatched;
@@ -49,13 +49,13 @@ public final class CanaryFeed implements Feed {
    * @param resumeFrom the revision that the client has seen; negative if it starts now
    */
   public CanaryFeed(
-      Ledger ledger,
+      ReplicatedStore store,
       Feed items,
       String namespace,
       Predicate<String> isWatched,
       Audience.Recipient asker,
       long resumeFrom) {
-    this.ledger = ledger;
+    this.store = store;
     this.items = items;
     this.namespace = namespace;
     this.isWatched = isWatched;
@@ -71,7 +71,7 @@ public final class CanaryFeed implements Feed {
 
   @Override
   public synchronized CompletableFuture<Changes> changes(long after) {
-    State state = ledger.local();
+    State state = store.local();
     if (replayed >= 0 && Rollouts.lastChanged(state, namespace) > replayed) {
       return rolloutChanges(replayed).thenApply(missed -> replay(missed, after));
     }
@@ -97,7 +97,7 @@ public final class CanaryFeed implements Feed {
   }
 
   private CompletableFuture<Changes> rolloutChanges(long after) {
-    return ledger.changes(Scope.SUBTREE, Rollouts.of(namespace), after);
+    return store.changes(Scope.SUBTREE, Rollouts.of(namespace), after);
   }
 
   private synchronized Changes replay(Changes missed, long after) {
@@ -116,7 +116,7 @@ public final class CanaryFeed implements Feed {
     if (!(changes instanceof Changes.Batch batch)) {
       return changes;
     }
-    List<Event> events = reconcile(ledger.local(), after);
+    List<Event> events = reconcile(store.local(), after);
     for (Event event : batch.events()) {
       events.add(event);
       sent.remove(Configs.name(event.path()));

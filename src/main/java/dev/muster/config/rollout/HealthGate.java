@@ -1,7 +1,7 @@
 package dev.muster.config.rollout;
 
 import dev.muster.config.delivery.Deliveries;
-import dev.muster.core.State;
+import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -8,11 +8,11 @@ import dev.muster.config.item.Edit;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.review.ChangeRule.Backing;
-import dev.muster.core.Change;
-import dev.muster.core.Guard;
-import dev.muster.core.Node;
-import dev.muster.core.State;
-import dev.muster.ledger.Precondition;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.Precondition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import dev.muster.config.history.Releases;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.config.rollout.RolloutPlan.Pace;
-import dev.muster.core.Node;
+import dev.muster.store.core.Node;
 import org.jspecify.annotations.Nullable;
 
 /**

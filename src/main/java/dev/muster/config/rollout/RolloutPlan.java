@@ -2,8 +2,8 @@ package dev.muster.config.rollout;
 
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.delivery.Deliveries;
-import dev.muster.core.Limits;
-import dev.muster.selector.Selector;
+import dev.muster.format.selector.Selector;
+import dev.muster.store.core.Limits;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;

@@ -7,18 +7,18 @@ import dev.muster.config.Outcome;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.RolloutPlan.Pace;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Refusal;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.duty.Duty;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.Ledger;
-import dev.muster.namespace.Segments;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Refusal;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.LeaderTask;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.namespace.Segments;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,11 +36,11 @@ import org.pcollections.TreePMap;
  * the rollout has not changed meanwhile. Timing compares the writing node's clock with the
  * leader's.
  */
-public final class RolloutProgress implements Duty {
+public final class RolloutProgress implements LeaderTask {
   static final int COMMANDS_UNDER_WAY_MAX = 64;
   private static final long HEALTH_INTERVAL_MILLIS = 1_000;
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Rollouts rollouts;
   private final HealthGate.Registry registry;
   private final LongSupplier clockMillis;
@@ -49,7 +49,7 @@ public final class RolloutProgress implements Duty {
   /** Guarded by this, because replies arrive on other threads. */
   private final Set<Path> underWay = new HashSet<>();
 
-  private Tenure tenure = new Tenure(0);
+  private LeaderTerm leaderTerm = new LeaderTerm(0);
 
   /** The revision of the last scan; -1 forces another. */
   private long seenRevision;
@@ -62,20 +62,20 @@ public final class RolloutProgress implements Duty {
    * @param journal receives the audit events that do not fit in the data budget
    */
   public RolloutProgress(
-      Ledger ledger,
+      ReplicatedStore store,
       HealthGate.Registry registry,
       LongSupplier clockMillis,
       Consumer<Attempt> journal) {
-    this.ledger = ledger;
-    this.rollouts = new Rollouts(ledger);
+    this.store = store;
+    this.rollouts = new Rollouts(store);
     this.registry = registry;
     this.clockMillis = clockMillis;
     this.journal = journal;
   }
 
   @Override
-  public synchronized void begin(Tenure newTenure) {
-    tenure = newTenure;
+  public synchronized void begin(LeaderTerm newTenure) {
+    leaderTerm = newTenure;
     underWay.clear();
     seenRevision = -1;
   }
@@ -87,7 +87,7 @@ public final class RolloutProgress implements Duty {
 
   @Override
   public synchronized void tick(long tenureMillis) {
-    State state = ledger.local();
+    State state = store.local();
     Node all = state.tree().find(Rollouts.ALL);
     long revision =
         Math.max(
@@ -152,10 +152,10 @@ public final class RolloutProgress implements Duty {
     } else if (forbidden != null) {
       stop(namespace, rollout, Pace.PAUSED, forbidden.detail());
     } else if (next != null && next == RolloutSteps.PUBLISHED) {
-      propose(path, promote(tenure.fence(), namespace, rollout));
+      propose(path, promote(leaderTerm.fence(), namespace, rollout));
     } else if (next != null) {
       Audience more = rollout.plan().audience().with(next);
-      List<Guard> guards = List.of(tenure.fence(), ChangeRule.unchanged(state, namespace));
+      List<Guard> guards = List.of(leaderTerm.fence(), ChangeRule.unchanged(state, namespace));
       propose(path, change(guards, namespace, rollout, rollout.plan().with(more)));
     }
   }
@@ -163,7 +163,7 @@ public final class RolloutProgress implements Duty {
   private void stop(String namespace, Rollout rollout, Pace pace, String why) {
     propose(
         Rollouts.of(namespace, rollout.item()),
-        change(List.of(tenure.fence()), namespace, rollout, rollout.plan().at(pace, why)));
+        change(List.of(leaderTerm.fence()), namespace, rollout, rollout.plan().at(pace, why)));
   }
 
   private CompletableFuture<Reply> change(
@@ -173,7 +173,7 @@ public final class RolloutProgress implements Duty {
     Act act = act(namespace, rollout, deed(plan), facts(plan));
     List<Change> changes = new ArrayList<>(Outbox.done(act));
     changes.add(set(namespace, rollout, plan));
-    return ledger
+    return store
         .submit(new Command.Transact(guards, changes))
         .thenCompose(
             reply ->
@@ -190,7 +190,7 @@ public final class RolloutProgress implements Duty {
 
   /** Applies a step when the data budget is full, and writes its audit event to the journal. */
   private CompletableFuture<Reply> changeOverBudget(List<Guard> guards, Change set, Act act) {
-    return ledger
+    return store
         .submit(new Command.Transact(guards, List.of(set)))
         .thenApply(
             reply -> {
@@ -244,13 +244,13 @@ public final class RolloutProgress implements Duty {
 
   private void propose(Path path, CompletableFuture<?> command) {
     underWay.add(path);
-    Tenure proposedIn = tenure;
+    LeaderTerm proposedIn = leaderTerm;
     var unused = command.whenComplete((done, failed) -> settled(proposedIn, path));
   }
 
   /** Forces another scan after a command completes, whatever its outcome. */
-  private synchronized void settled(Tenure proposedIn, Path path) {
-    if (proposedIn.equals(tenure)) {
+  private synchronized void settled(LeaderTerm proposedIn, Path path) {
+    if (proposedIn.equals(leaderTerm)) {
       underWay.remove(path);
       seenRevision = -1;
     }

@@ -1,7 +1,7 @@
 package dev.muster.config.rollout;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.core.Limits;
+import dev.muster.store.core.Limits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

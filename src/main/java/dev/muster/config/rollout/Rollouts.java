@@ -20,18 +20,18 @@ import dev.muster.config.rollout.RolloutPlan.Pace;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Precondition;
-import dev.muster.namespace.NamespaceNodes;
-import dev.muster.namespace.Segments;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.namespace.Segments;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.ReplicatedStore;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -58,26 +58,26 @@ public class Rollouts {
 
   private static final String CONTENT = "content";
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Publisher publisher;
 
   @Inject
-  public Rollouts(Ledger ledger, Secrets secrets) {
-    this(ledger, new Publisher(ledger, secrets, false));
+  public Rollouts(ReplicatedStore store, Secrets secrets) {
+    this(store, new Publisher(store, secrets, false));
   }
 
   /** Creates an instance without master keys. */
-  public Rollouts(Ledger ledger) {
-    this(ledger, new Secrets(MasterKeys.NONE));
+  public Rollouts(ReplicatedStore store) {
+    this(store, new Secrets(MasterKeys.NONE));
   }
 
-  private Rollouts(Ledger ledger, Publisher publisher) {
-    this.ledger = ledger;
+  private Rollouts(ReplicatedStore store, Publisher publisher) {
+    this.store = store;
     this.publisher = publisher;
   }
 
   /** Returns a copy that writes through another store, such as a fenced one. */
-  public Rollouts over(Ledger other) {
+  public Rollouts over(ReplicatedStore other) {
     return new Rollouts(other, publisher.over(other));
   }
 
@@ -186,7 +186,7 @@ public class Rollouts {
       Precondition precondition) {
     content.checked();
     return Writes.run(
-        ledger,
+        store,
         Writes.ATTEMPTS_MAX,
         state ->
             ParseExecutor.run(
@@ -317,7 +317,7 @@ public class Rollouts {
    */
   public CompletableFuture<Outcome> promote(
       String namespace, String item, Publication publication, Precondition precondition) {
-    Rollout seen = find(ledger.local(), namespace, item);
+    Rollout seen = find(store.local(), namespace, item);
     Precondition asSeen =
         seen != null && precondition instanceof Precondition.None
             ? new Precondition.Modified(seen.node().stat().modifiedRevision())
@@ -385,7 +385,7 @@ public class Rollouts {
       Precondition precondition,
       BiFunction<State, Rollout, Writes.Decision> decide) {
     return Writes.run(
-        ledger,
+        store,
         state -> {
           Rollout rollout = find(state, namespace, item);
           if (rollout == null) {

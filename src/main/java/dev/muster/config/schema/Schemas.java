@@ -8,21 +8,21 @@ import dev.muster.config.Quota;
 import dev.muster.config.Writes;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Preconditions;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Life;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
 import dev.muster.format.FormatException;
 import dev.muster.format.schema.SchemaCheck;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Precondition;
-import dev.muster.namespace.NamespaceNodes;
-import dev.muster.namespace.Segments;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.namespace.Segments;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.ReplicatedStore;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,14 +60,14 @@ public class Schemas {
   /** A page of schemas, sorted by encoded target. */
   public record Page(List<Schema> schemas, boolean more) {}
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
 
-  public Schemas(Ledger ledger) {
-    this.ledger = ledger;
+  public Schemas(ReplicatedStore store) {
+    this.store = store;
   }
 
   /** Returns a copy that writes through another store, such as a fenced one. */
-  public Schemas over(Ledger other) {
+  public Schemas over(ReplicatedStore other) {
     return new Schemas(other);
   }
 
@@ -165,7 +165,7 @@ public class Schemas {
               ExistingItems existing =
                   new ExistingItems(namespace, target, scope, check, existingMayViolate);
               return Writes.run(
-                  ledger,
+                  store,
                   ConfigLimits.EDIT_ATTEMPTS_MAX,
                   state ->
                       ParseExecutor.run(
@@ -250,7 +250,7 @@ public class Schemas {
       String namespace, String target, Precondition precondition) {
     Path path = of(namespace, target);
     return Writes.run(
-        ledger,
+        store,
         state -> {
           if (!NamespaceNodes.exists(state, namespace)) {
             return Namespaces.unknown(namespace);

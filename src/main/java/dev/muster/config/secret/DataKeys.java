@@ -1,13 +1,13 @@
 package dev.muster.config.secret;
 
-import dev.muster.config.secret.SecretException.Reason;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Guard;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
+import dev.muster.error.ErrorCode;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -179,7 +179,7 @@ public final class DataKeys {
     String master = masters.current();
     if (master == null) {
       throw new SecretException(
-          Reason.NO_KEY,
+          ErrorCode.NO_MASTER_KEY,
           "This node has no master key, so it cannot store secrets. Set muster.secrets.key-file"
               + " or muster.secrets.keys.");
     }

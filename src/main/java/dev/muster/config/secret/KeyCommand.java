@@ -1,6 +1,6 @@
 package dev.muster.config.secret;
 
-import dev.muster.config.secret.SecretException.Reason;
+import dev.muster.error.ErrorCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -179,7 +179,7 @@ public final class KeyCommand {
 
   private static SecretException unusable(String id) {
     return new SecretException(
-        Reason.NO_KEY,
+        ErrorCode.NO_MASTER_KEY,
         "This node cannot use the master key '"
             + id
             + "' because muster.secrets.key-command failed. See the node's log for details.");

@@ -1,6 +1,6 @@
 package dev.muster.config.secret;
 
-import dev.muster.config.secret.SecretException.Reason;
+import dev.muster.error.ErrorCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -144,7 +144,8 @@ public final class KeyRing implements MasterKeys {
       return read();
     } catch (IllegalArgumentException | UncheckedIOException unreadable) {
       throw new SecretException(
-          Reason.NO_KEY, "This node cannot read its master keys: " + unreadable.getMessage());
+          ErrorCode.NO_MASTER_KEY,
+          "This node cannot read its master keys: " + unreadable.getMessage());
     }
   }
 
@@ -152,7 +153,8 @@ public final class KeyRing implements MasterKeys {
     MasterKey key = keys().get(id);
     if (key == null) {
       throw new SecretException(
-          Reason.NO_KEY, "This node does not have the master key '" + id + "'. " + HOW + ".");
+          ErrorCode.NO_MASTER_KEY,
+          "This node does not have the master key '" + id + "'. " + HOW + ".");
     }
     return key;
   }
@@ -185,7 +187,7 @@ public final class KeyRing implements MasterKeys {
     byte[] dataKey = key(id).unwrap(wrapped, context);
     if (dataKey == null) {
       throw new SecretException(
-          Reason.NO_KEY,
+          ErrorCode.NO_MASTER_KEY,
           "This node's master key '"
               + id
               + "' is not the key that wrapped the data keys. "

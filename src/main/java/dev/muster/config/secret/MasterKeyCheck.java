@@ -1,9 +1,9 @@
 package dev.muster.config.secret;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,13 +1,13 @@
 package dev.muster.config.secret;
 
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.duty.Duty;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.Ledger;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.LeaderTask;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Has all data keys wrapped by the master key that wraps now, so that the older ones can be taken
  * away. What they have sealed stays as it is, and is read all the while.
  */
-public final class Rewrapping implements Duty {
+public final class Rewrapping implements LeaderTask {
   private static final Logger LOG = Logger.getLogger("muster");
 
   static final long PAUSE_MILLIS = 5_000;
@@ -36,36 +36,36 @@ public final class Rewrapping implements Duty {
   /** None is begun after it, so that a pass ends also if each takes long. */
   private static final long PASS_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final MasterKeys masters;
   private final DataKeys keys;
   private final Executor workers;
 
-  private Tenure tenure = new Tenure(0);
+  private LeaderTerm leaderTerm = new LeaderTerm(0);
   private long nextPassMillis;
   private CompletableFuture<?> pass = CompletableFuture.completedFuture(null);
 
   /** What was logged last: each finding once. */
   private volatile @Nullable String told;
 
-  public Rewrapping(Ledger ledger, MasterKeys masters) {
-    this(ledger, masters, Infrastructure.getDefaultWorkerPool());
+  public Rewrapping(ReplicatedStore store, MasterKeys masters) {
+    this(store, masters, Infrastructure.getDefaultWorkerPool());
   }
 
   /**
    * @param workers run what may block
    */
-  Rewrapping(Ledger ledger, MasterKeys masters, Executor workers) {
-    this.ledger = ledger;
+  Rewrapping(ReplicatedStore store, MasterKeys masters, Executor workers) {
+    this.store = store;
     this.masters = masters;
     this.keys = new DataKeys(masters);
     this.workers = workers;
   }
 
   @Override
-  public void begin(Tenure newTenure) {
+  public void begin(LeaderTerm newTenure) {
     told = null;
-    tenure = newTenure;
+    leaderTerm = newTenure;
     nextPassMillis = 0;
   }
 
@@ -74,7 +74,7 @@ public final class Rewrapping implements Duty {
 
   @Override
   public void tick(long tenureMillis) {
-    State state = ledger.local();
+    State state = store.local();
     Node all = state.tree().find(DataKeys.ALL);
     if (all == null
         || all.children().isEmpty()
@@ -83,7 +83,7 @@ public final class Rewrapping implements Duty {
       return;
     }
     nextPassMillis = tenureMillis + PAUSE_MILLIS;
-    Guard fence = tenure.fence();
+    Guard fence = leaderTerm.fence();
     pass = CompletableFuture.runAsync(() -> pass(all, fence), workers);
   }
 
@@ -144,7 +144,7 @@ public final class Rewrapping implements Duty {
 
   private CompletableFuture<?> rewrap(Path path, Node key, String master, Guard fence) {
     List<Guard> guards = List.of(fence, new Guard.Modified(path, key.stat().modifiedRevision()));
-    return ledger
+    return store
         .submit(new Command.Transact(guards, List.of(keys.rewrapped(path, key, master))))
         .handle((reply, failed) -> null); // what was not done is found again
   }

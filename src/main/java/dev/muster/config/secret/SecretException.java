@@ -1,27 +1,18 @@
 package dev.muster.config.secret;
 
-/** A secret cannot be sealed or opened here. */
-public final class SecretException extends RuntimeException {
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+
+/** A secret cannot be encrypted or decrypted on this node, or not for this caller. */
+public final class SecretException extends MusterException {
   private static final long serialVersionUID = 1L;
 
-  /** Why not. */
-  public enum Reason {
-    /** This node lacks a master key; another one may have it. */
-    NO_KEY,
-    /** What is kept is not what was sealed there. */
-    DAMAGED,
-    /** Whoever asks may not know it. */
-    WITHHELD
-  }
-
-  private final Reason reason;
-
-  public SecretException(Reason reason, String message) {
-    super(message);
-    this.reason = reason;
-  }
-
-  public Reason reason() {
-    return reason;
+  public SecretException(ErrorCode code, String detail) {
+    super(code, detail);
+    if (code == ErrorCode.NO_MASTER_KEY) {
+      notDone(); // Another node may have the key.
+    } else if (code == ErrorCode.NOT_ALLOWED) {
+      with("verb", "reveal");
+    }
   }
 }

@@ -1,11 +1,11 @@
 package dev.muster.config.secret;
 
-import dev.muster.config.secret.SecretException.Reason;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Guard;
-import dev.muster.core.Limits;
-import dev.muster.core.State;
+import dev.muster.error.ErrorCode;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.State;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -107,7 +107,7 @@ public final class Secrets {
 
   private static SecretException damaged(String item) {
     return new SecretException(
-        Reason.DAMAGED,
+        ErrorCode.DAMAGED_SECRET,
         "Secret '"
             + item
             + "' failed its integrity check. Publish it again or roll back to an earlier release.");

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.item.ItemMetadata;
-import dev.muster.core.Bytes;
+import dev.muster.store.core.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.MessageDigest;

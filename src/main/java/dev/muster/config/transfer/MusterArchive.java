@@ -1,7 +1,7 @@
 package dev.muster.config.transfer;
 
 import dev.muster.config.item.Content;
-import dev.muster.core.Bytes;
+import dev.muster.store.core.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

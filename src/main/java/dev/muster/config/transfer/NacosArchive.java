@@ -2,7 +2,7 @@ package dev.muster.config.transfer;
 
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
-import dev.muster.core.Bytes;
+import dev.muster.store.core.Bytes;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.regex.Pattern;

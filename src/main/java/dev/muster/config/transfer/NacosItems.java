@@ -2,8 +2,8 @@ package dev.muster.config.transfer;
 
 import dev.muster.config.item.Content;
 import dev.muster.config.schema.ContentValidator;
-import dev.muster.core.Bytes;
 import dev.muster.format.Format;
+import dev.muster.store.core.Bytes;
 import java.util.Locale;
 import java.util.Map;
 

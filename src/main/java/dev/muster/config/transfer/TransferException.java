@@ -1,10 +1,11 @@
 package dev.muster.config.transfer;
 
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** An archive cannot be taken over; nothing of it has been. */
-public final class TransferException extends RuntimeException {
+public final class TransferException extends MusterException {
   private static final long serialVersionUID = 1L;
 
   /**
@@ -23,8 +24,12 @@ public final class TransferException extends RuntimeException {
   private final transient List<Problem> problems;
 
   public TransferException(List<Problem> problems) {
-    super(problems.stream().map(Problem::toString).collect(Collectors.joining("\n")));
+    super(
+        ErrorCode.INVALID_ARCHIVE,
+        problems.get(0)
+            + (problems.size() == 1 ? "" : " (and " + (problems.size() - 1) + " more)"));
     this.problems = List.copyOf(problems);
+    with("problems", this.problems);
   }
 
   /** Of the archive as a whole. */

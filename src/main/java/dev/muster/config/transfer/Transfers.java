@@ -1,12 +1,13 @@
 package dev.muster.config.transfer;
 
-import dev.muster.config.InvalidMetadataException;
 import dev.muster.config.Outcome;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.Rollouts;
-import dev.muster.core.State;
-import dev.muster.ledger.Precondition;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.Precondition;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -92,8 +93,11 @@ public class Transfers {
       boolean isMalformed = refused.reason() == Outcome.Reason.INVALID_CONTENT;
       return refused.detail()
           + (isMalformed && InvalidFiles.mayReplace(step.before()) ? InvalidFiles.KEEP_HINT : "");
-    } catch (InvalidMetadataException invalid) {
-      return invalid.field() + ": " + invalid.getMessage();
+    } catch (MusterException invalid) {
+      if (invalid.code() != ErrorCode.INVALID_FIELD) {
+        throw invalid;
+      }
+      return invalid.member("field") + ": " + invalid.getMessage();
     } catch (IllegalArgumentException invalid) {
       boolean maySkip = step.before() == null && InvalidFiles.isOversized(item);
       return invalid.getMessage() + (maySkip ? InvalidFiles.SKIP_HINT : "");

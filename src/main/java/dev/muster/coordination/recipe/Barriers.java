@@ -1,25 +1,25 @@
 package dev.muster.coordination.recipe;
 
-import dev.muster.coordination.CoordinationException;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.Place;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Step;
-import dev.muster.ledger.Steps;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.Step;
+import dev.muster.store.replicated.Steps;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Barriers: somebody raises one, and all who come wait until somebody lifts it. Methods return at
- * once, from any thread; futures end as {@link Ledger}'s do, and with {@link CoordinationException}
- * where the answer is no.
+ * once, from any thread; futures end as {@link ReplicatedStore}'s do, and with {@link
+ * MusterException} where the answer is no.
  */
 public final class Barriers {
   public static final String COLLECTION = "barriers";
@@ -33,14 +33,14 @@ public final class Barriers {
   }
 
   /** The same, submitting by way of another ledger. */
-  public Barriers over(Ledger ledger) {
-    return new Barriers(steps.over(ledger));
+  public Barriers over(ReplicatedStore store) {
+    return new Barriers(steps.over(store));
   }
 
   /**
    * Where a barrier is.
    *
-   * @throws CoordinationException if the name is none
+   * @throws MusterException if the name is none
    */
   public static Place place(String namespace, String name) {
     return new Place(namespace, COLLECTION, CoordinationLimits.checkName("barrier", name));
@@ -54,7 +54,7 @@ public final class Barriers {
   /**
    * The same node; absent if the barrier is not raised.
    *
-   * @throws CoordinationException if the namespace does not exist
+   * @throws MusterException if the namespace does not exist
    */
   public static @Nullable Node find(State state, Place place) {
     return find(place.find(state));

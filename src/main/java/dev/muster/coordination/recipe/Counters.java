@@ -1,24 +1,25 @@
 package dev.muster.coordination.recipe;
 
-import dev.muster.coordination.CoordinationException;
-import dev.muster.coordination.CoordinationException.Reason;
+import dev.muster.coordination.CoordinationErrors;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.Place;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Refusal;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Precondition;
-import dev.muster.ledger.RefusedException;
-import dev.muster.ledger.Step;
-import dev.muster.ledger.Steps;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Refusal;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.RejectedException;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.Step;
+import dev.muster.store.replicated.Steps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whole numbers of 64 bits that many change at once, and none of their changes is lost. A counter
  * that nobody has set is 0. Methods return at once, from any thread; futures end as {@link
- * Ledger}'s do, and with {@link CoordinationException} where the answer is no.
+ * ReplicatedStore}'s do, and with {@link MusterException} where the answer is no.
  */
 public final class Counters {
   public static final String COLLECTION = "counters";
@@ -43,14 +44,14 @@ public final class Counters {
   }
 
   /** The same, submitting by way of another ledger. */
-  public Counters over(Ledger ledger) {
-    return new Counters(steps.over(ledger));
+  public Counters over(ReplicatedStore store) {
+    return new Counters(steps.over(store));
   }
 
   /**
    * Where a counter is.
    *
-   * @throws CoordinationException if the name is none
+   * @throws MusterException if the name is none
    */
   public static Place place(String namespace, String name) {
     return new Place(namespace, COLLECTION, CoordinationLimits.checkName("counter", name));
@@ -86,7 +87,7 @@ public final class Counters {
   /**
    * A counter in a state.
    *
-   * @throws CoordinationException if the namespace does not exist
+   * @throws MusterException if the namespace does not exist
    */
   public static Counter of(State state, Place place) {
     return of(place.find(state));
@@ -105,14 +106,14 @@ public final class Counters {
   }
 
   /**
-   * Adds to a counter; fails with {@link Reason#COUNTER_OVERFLOW} rather than wrap. The log does
+   * Adds to a counter; fails with {@link ErrorCode#COUNTER_OVERFLOW} rather than wrap. The log does
    * the sum: however many add, nobody is overtaken, and nobody waits for a turn.
    */
   public CompletableFuture<Changed> add(Place place, long delta) {
     List<Change> changes = new ArrayList<>(place.prepare());
     changes.add(new Change.Add(value(place), delta));
     return steps
-        .ledger()
+        .store()
         .submit(new Command.Transact(List.of(inNamespace(place)), changes))
         .thenApply(
             reply -> {
@@ -127,21 +128,21 @@ public final class Counters {
 
   private static RuntimeException notAdded(Place place, long delta, Reply.Refused refused) {
     if (refused.index() == 0) {
-      return CoordinationException.unknownNamespace(place.namespace());
+      return CoordinationErrors.unknownNamespace(place.namespace());
     }
     if (refused.why() != Refusal.NUMBER_OVERFLOW) {
-      return new RefusedException(refused);
+      return new RejectedException(refused);
     }
-    return CoordinationException.of(
-        Reason.COUNTER_OVERFLOW,
-        "Counter '"
-            + place.name()
-            + "' is "
-            + refused.actual()
-            + ". Adding "
-            + delta
-            + " would overflow a 64-bit integer.",
-        Map.of("value", refused.actual(), "add", delta));
+    return new MusterException(
+            ErrorCode.COUNTER_OVERFLOW,
+            "Counter '"
+                + place.name()
+                + "' is "
+                + refused.actual()
+                + ". Adding "
+                + delta
+                + " would overflow a 64-bit integer.")
+        .with(Map.of("value", refused.actual(), "add", delta));
   }
 
   /** Sets a counter, if it is as demanded. */
@@ -231,7 +232,7 @@ public final class Counters {
     long actual = counter.modifiedRevision();
     if (precondition instanceof Precondition.Absent && counter.isSet()) {
       throw refused(
-          Reason.ALREADY_EXISTS, "Counter '" + place.name() + "' already exists.", actual);
+          ErrorCode.ALREADY_EXISTS, "Counter '" + place.name() + "' already exists.", actual);
     }
     boolean differs =
         precondition instanceof Precondition.Modified modified
@@ -239,7 +240,7 @@ public final class Counters {
             : precondition instanceof Precondition.Present && !counter.isSet();
     if (differs) {
       throw refused(
-          Reason.REVISION_CONFLICT,
+          ErrorCode.REVISION_CONFLICT,
           "Counter '"
               + place.name()
               + (counter.isSet()
@@ -249,7 +250,7 @@ public final class Counters {
     }
   }
 
-  private static CoordinationException refused(Reason reason, String what, long actual) {
-    return CoordinationException.of(reason, what, Map.of("actual", actual));
+  private static MusterException refused(ErrorCode reason, String what, long actual) {
+    return new MusterException(reason, what).with(Map.of("actual", actual));
   }
 }

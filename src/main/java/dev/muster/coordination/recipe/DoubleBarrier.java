@@ -1,12 +1,12 @@
 package dev.muster.coordination.recipe;
 
 import dev.muster.coordination.Place;
-import dev.muster.core.Change;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.session.SessionId;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.session.SessionId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -75,7 +75,7 @@ public final class DoubleBarrier {
   /**
    * A double barrier in a state; one that nobody uses has no members.
    *
-   * @throws dev.muster.coordination.CoordinationException if the namespace does not exist
+   * @throws dev.muster.error.MusterException if the namespace does not exist
    */
   public static DoubleBarrier of(State state, Place place) {
     return of(place.find(state));

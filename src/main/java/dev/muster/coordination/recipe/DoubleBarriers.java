@@ -1,18 +1,18 @@
 package dev.muster.coordination.recipe;
 
-import dev.muster.coordination.CoordinationException;
-import dev.muster.coordination.CoordinationException.Reason;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.Place;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Life;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Step;
-import dev.muster.ledger.Steps;
-import dev.muster.session.SessionId;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.Step;
+import dev.muster.store.replicated.Steps;
+import dev.muster.store.session.SessionId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +21,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Double barriers: so many begin together, and end together. Who comes while a round is open waits
  * for the next one. Whose session it is was looked at before. Methods return at once, from any
- * thread; futures end as {@link Ledger}'s do, and with {@link CoordinationException} or {@link
- * dev.muster.session.SessionException} where the answer is no.
+ * thread; futures end as {@link ReplicatedStore}'s do, and with {@link MusterException} or {@link
+ * dev.muster.error.MusterException} where the answer is no.
  */
 public final class DoubleBarriers {
   public static final String COLLECTION = "double-barriers";
@@ -34,14 +34,14 @@ public final class DoubleBarriers {
   }
 
   /** The same, submitting by way of another ledger. */
-  public DoubleBarriers over(Ledger ledger) {
-    return new DoubleBarriers(steps.over(ledger));
+  public DoubleBarriers over(ReplicatedStore store) {
+    return new DoubleBarriers(steps.over(store));
   }
 
   /**
    * Where a double barrier is.
    *
-   * @throws CoordinationException if the name is none
+   * @throws MusterException if the name is none
    */
   public static Place place(String namespace, String name) {
     return new Place(namespace, COLLECTION, CoordinationLimits.checkName("double barrier", name));
@@ -80,14 +80,14 @@ public final class DoubleBarriers {
    */
   public CompletableFuture<Standing> enter(Place place, long session, long needed) {
     if (needed < 1 || needed > CoordinationLimits.BARRIER_MEMBERS_MAX) {
-      throw CoordinationException.of(
-          Reason.INVALID_MEMBERS,
-          "A double barrier must have 1 to "
-              + CoordinationLimits.BARRIER_MEMBERS_MAX
-              + " members, not "
-              + needed
-              + ".",
-          Map.of("value", needed, "max", CoordinationLimits.BARRIER_MEMBERS_MAX));
+      throw new MusterException(
+              ErrorCode.INVALID_MEMBERS,
+              "A double barrier must have 1 to "
+                  + CoordinationLimits.BARRIER_MEMBERS_MAX
+                  + " members, not "
+                  + needed
+                  + ".")
+          .with(Map.of("value", needed, "max", CoordinationLimits.BARRIER_MEMBERS_MAX));
     }
     return steps.run(place.path(), state -> enter(state, place, session, (int) needed));
   }
@@ -96,16 +96,16 @@ public final class DoubleBarriers {
     DoubleBarrier barrier = DoubleBarrier.of(state, place);
     Recipes.demandSession(state, session);
     if (barrier.needed() > 0 && barrier.needed() != needed) {
-      throw CoordinationException.of(
-          Reason.MEMBERS_DIFFER,
-          "Double barrier '"
-              + place.name()
-              + "' is already in use with "
-              + barrier.needed()
-              + " members, not "
-              + needed
-              + ".",
-          Map.of("needed", barrier.needed()));
+      throw new MusterException(
+              ErrorCode.MEMBERS_DIFFER,
+              "Double barrier '"
+                  + place.name()
+                  + "' is already in use with "
+                  + barrier.needed()
+                  + " members, not "
+                  + needed
+                  + ".")
+          .with(Map.of("needed", barrier.needed()));
     }
     if (barrier.isInside(session) || barrier.isWaiting(session)) {
       return barrier.canOpen()
@@ -113,7 +113,7 @@ public final class DoubleBarriers {
           : new Step.Tell<>(standing(state, place, session));
     }
     Recipes.demandRoom(
-        Reason.TOO_MANY_MEMBERS,
+        ErrorCode.TOO_MANY_MEMBERS,
         "Double barrier '" + place.name() + "'",
         barrier.members(),
         CoordinationLimits.BARRIER_MEMBERS_MAX);
@@ -179,8 +179,8 @@ public final class DoubleBarriers {
   /**
    * How it stands with a member in a state.
    *
-   * @throws CoordinationException if it is none
-   * @throws dev.muster.session.SessionException if its session has ended
+   * @throws MusterException if it is none
+   * @throws dev.muster.error.MusterException if its session has ended
    */
   public static Standing standing(State state, Place place, long session) {
     DoubleBarrier barrier = DoubleBarrier.of(state, place);
@@ -192,8 +192,8 @@ public final class DoubleBarriers {
     if (barrier.isWaiting(session)) {
       return new Standing(false, barrier.waiting().size(), barrier.needed(), 0, state.revision());
     }
-    throw CoordinationException.of(
-        Reason.NOT_HELD,
+    throw new MusterException(
+        ErrorCode.NOT_HELD,
         "Session "
             + SessionId.format(session)
             + " is not in double barrier '"

@@ -1,21 +1,21 @@
 package dev.muster.coordination.recipe;
 
-import dev.muster.coordination.CoordinationException;
-import dev.muster.coordination.CoordinationException.Reason;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.Place;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Life;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Step;
-import dev.muster.ledger.Steps;
-import dev.muster.session.SessionId;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.Step;
+import dev.muster.store.replicated.Steps;
+import dev.muster.store.session.SessionId;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -25,8 +25,8 @@ import org.pcollections.TreePMap;
 /**
  * Groups whose members are there as long as their sessions: who works together now, and what each
  * says of itself. Whose session it is was looked at before. Methods return at once, from any
- * thread; futures end as {@link Ledger}'s do, and with {@link CoordinationException} or {@link
- * dev.muster.session.SessionException} where the answer is no.
+ * thread; futures end as {@link ReplicatedStore}'s do, and with {@link MusterException} or {@link
+ * dev.muster.error.MusterException} where the answer is no.
  */
 public final class Groups {
   public static final String COLLECTION = "groups";
@@ -38,14 +38,14 @@ public final class Groups {
   }
 
   /** The same, submitting by way of another ledger. */
-  public Groups over(Ledger ledger) {
-    return new Groups(steps.over(ledger));
+  public Groups over(ReplicatedStore store) {
+    return new Groups(steps.over(store));
   }
 
   /**
    * Where a group is.
    *
-   * @throws CoordinationException if the name is none
+   * @throws MusterException if the name is none
    */
   public static Place place(String namespace, String name) {
     return new Place(namespace, COLLECTION, CoordinationLimits.checkName("group", name));
@@ -54,7 +54,7 @@ public final class Groups {
   /**
    * Where a member is.
    *
-   * @throws CoordinationException if the id is none
+   * @throws MusterException if the id is none
    */
   public static Path member(Place place, String id) {
     return place.path().child(CoordinationLimits.checkName("member", id));
@@ -97,7 +97,7 @@ public final class Groups {
   /**
    * A member in a state; absent if there is none of this id.
    *
-   * @throws CoordinationException if the namespace does not exist, or the id is none
+   * @throws MusterException if the namespace does not exist, or the id is none
    */
   public static @Nullable Member find(State state, Place place, String id) {
     CoordinationLimits.checkName("member", id);
@@ -107,16 +107,16 @@ public final class Groups {
   }
 
   /** How a member that is not there is told. */
-  public static CoordinationException unknown(Place place, String id) {
-    return CoordinationException.of(
-        Reason.UNKNOWN_MEMBER, "Group '" + place.name() + "' has no member '" + id + "'.");
+  public static MusterException unknown(Place place, String id) {
+    return new MusterException(
+        ErrorCode.UNKNOWN_MEMBER, "Group '" + place.name() + "' has no member '" + id + "'.");
   }
 
   /**
    * Joins, or says something else of a member. The same again changes nothing.
    *
    * @param data JSON
-   * @throws dev.muster.core.LimitExceededException if it is too large
+   * @throws dev.muster.store.core.LimitExceededException if it is too large
    */
   public CompletableFuture<Joined> join(Place place, String id, long session, Bytes data) {
     Path path = member(place, id);
@@ -150,7 +150,7 @@ public final class Groups {
   private static void demandRoom(State state, Place place) {
     Node group = place.find(state);
     Recipes.demandRoom(
-        Reason.TOO_MANY_MEMBERS,
+        ErrorCode.TOO_MANY_MEMBERS,
         "Group '" + place.name() + "'",
         group == null ? 0 : group.children().size(),
         CoordinationLimits.GROUP_MEMBERS_MAX);
@@ -158,21 +158,21 @@ public final class Groups {
 
   private static void demandOwn(Place place, Member member, long session) {
     if (member.session() != session) {
-      throw CoordinationException.of(
-          Reason.MEMBER_TAKEN,
-          "Member '"
-              + member.id()
-              + "' of group '"
-              + place.name()
-              + "' belongs to session "
-              + SessionId.format(member.session())
-              + ", which is still active.",
-          Map.of("session", SessionId.format(member.session())));
+      throw new MusterException(
+              ErrorCode.MEMBER_TAKEN,
+              "Member '"
+                  + member.id()
+                  + "' of group '"
+                  + place.name()
+                  + "' belongs to session "
+                  + SessionId.format(member.session())
+                  + ", which is still active.")
+          .with(Map.of("session", SessionId.format(member.session())));
     }
   }
 
   /**
-   * Leaves. Fails with {@link Reason#UNKNOWN_MEMBER} if there is no such member.
+   * Leaves. Fails with {@link ErrorCode#UNKNOWN_MEMBER} if there is no such member.
    *
    * @return the revision that has it so
    */

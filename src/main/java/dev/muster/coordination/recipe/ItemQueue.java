@@ -1,12 +1,12 @@
 package dev.muster.coordination.recipe;
 
 import dev.muster.coordination.Place;
-import dev.muster.core.Bytes;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.session.SessionId;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.session.SessionId;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -74,7 +74,7 @@ public final class ItemQueue {
   /**
    * A queue in a state; one that nobody uses is empty.
    *
-   * @throws dev.muster.coordination.CoordinationException if the namespace does not exist
+   * @throws dev.muster.error.MusterException if the namespace does not exist
    */
   public static ItemQueue of(State state, Place place) {
     return of(place.find(state));

@@ -1,19 +1,19 @@
 package dev.muster.coordination.recipe;
 
-import dev.muster.coordination.CoordinationException;
-import dev.muster.coordination.CoordinationException.Reason;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.Place;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Life;
-import dev.muster.core.Limits;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Step;
-import dev.muster.ledger.Steps;
-import dev.muster.session.SessionId;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.Step;
+import dev.muster.store.replicated.Steps;
+import dev.muster.store.session.SessionId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,8 +24,8 @@ import java.util.concurrent.CompletableFuture;
  * Small queues: items are taken in the order in which they came, each by one session at a time,
  * until one acknowledges it. What a dead session had is free again, at its old place. Whose session
  * it is was looked at before. Methods return at once, from any thread; futures end as {@link
- * Ledger}'s do, and with {@link CoordinationException} or {@link
- * dev.muster.session.SessionException} where the answer is no.
+ * ReplicatedStore}'s do, and with {@link MusterException} or {@link
+ * dev.muster.error.MusterException} where the answer is no.
  */
 public final class Queues {
   public static final String COLLECTION = "queues";
@@ -37,14 +37,14 @@ public final class Queues {
   }
 
   /** The same, submitting by way of another ledger. */
-  public Queues over(Ledger ledger) {
-    return new Queues(steps.over(ledger));
+  public Queues over(ReplicatedStore store) {
+    return new Queues(steps.over(store));
   }
 
   /**
    * Where a queue is.
    *
-   * @throws CoordinationException if the name is none
+   * @throws MusterException if the name is none
    */
   public static Place place(String namespace, String name) {
     return new Place(namespace, COLLECTION, CoordinationLimits.checkName("queue", name));
@@ -61,7 +61,7 @@ public final class Queues {
    * Adds an item behind all others.
    *
    * @return the item's id: the revision that created it
-   * @throws dev.muster.core.LimitExceededException if it is too large
+   * @throws dev.muster.store.core.LimitExceededException if it is too large
    */
   public CompletableFuture<Long> add(Place place, Bytes content, String contentType) {
     Limits.atMost("queue.item", content.length(), CoordinationLimits.QUEUE_ITEM_BYTES_MAX, "bytes");
@@ -70,7 +70,7 @@ public final class Queues {
         state -> {
           ItemQueue queue = ItemQueue.of(state, place);
           Recipes.demandRoom(
-              Reason.QUEUE_FULL,
+              ErrorCode.QUEUE_FULL,
               "Queue '" + place.name() + "'",
               queue.length(),
               CoordinationLimits.QUEUE_ITEMS_MAX);
@@ -87,7 +87,7 @@ public final class Queues {
 
   /**
    * Gives a session the oldest item that nobody has; or the one that it has already, so that a lost
-   * answer loses nothing. Fails with {@link Reason#QUEUE_EMPTY} if there is none.
+   * answer loses nothing. Fails with {@link ErrorCode#QUEUE_EMPTY} if there is none.
    */
   public CompletableFuture<Taken> take(Place place, long session) {
     return steps.run(
@@ -102,10 +102,9 @@ public final class Queues {
           }
           ItemQueue.Item item = queue.firstFree();
           if (item == null) {
-            throw CoordinationException.of(
-                Reason.QUEUE_EMPTY,
-                "Queue '" + place.name() + "' has no unclaimed items.",
-                Map.of("length", queue.length()));
+            throw new MusterException(
+                    ErrorCode.QUEUE_EMPTY, "Queue '" + place.name() + "' has no unclaimed items.")
+                .with(Map.of("length", queue.length()));
           }
           Change create =
               new Change.Create(
@@ -131,7 +130,7 @@ public final class Queues {
   /**
    * Removes the item that a session holds: it is done.
    *
-   * @param token that it was given with; another one is refused with {@link Reason#STALE_TOKEN}
+   * @param token that it was given with; another one is refused with {@link ErrorCode#STALE_TOKEN}
    * @return the revision that has it so
    */
   public CompletableFuture<Long> acknowledge(Place place, long session, long token) {
@@ -162,23 +161,23 @@ public final class Queues {
         });
   }
 
-  private static CoordinationException stale(Place place, long session, long token, long actual) {
+  private static MusterException stale(Place place, long session, long token, long actual) {
     Map<String, Object> members = new LinkedHashMap<>();
     members.put("token", token);
     if (actual > 0) {
       members.put("actual", actual);
     }
-    return CoordinationException.of(
-        Reason.STALE_TOKEN,
-        "Token "
-            + token
-            + " of queue '"
-            + place.name()
-            + "' is stale: session "
-            + SessionId.format(session)
-            + (actual > 0
-                ? " now holds an item with token " + actual + "."
-                : " holds no item. The item was already acknowledged or requeued."),
-        members);
+    return new MusterException(
+            ErrorCode.STALE_TOKEN,
+            "Token "
+                + token
+                + " of queue '"
+                + place.name()
+                + "' is stale: session "
+                + SessionId.format(session)
+                + (actual > 0
+                    ? " now holds an item with token " + actual + "."
+                    : " holds no item. The item was already acknowledged or requeued."))
+        .with(members);
   }
 }

@@ -1,17 +1,17 @@
 package dev.muster.coordination.recipe;
 
-import dev.muster.coordination.CoordinationException;
-import dev.muster.coordination.CoordinationException.Reason;
 import dev.muster.coordination.Place;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Node;
-import dev.muster.core.Reply;
-import dev.muster.core.Stat;
-import dev.muster.core.State;
-import dev.muster.ledger.Step;
-import dev.muster.session.SessionException;
-import dev.muster.session.SessionId;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.Stat;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.Step;
+import dev.muster.store.session.SessionErrors;
+import dev.muster.store.session.SessionId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,16 +43,14 @@ final class Recipes {
 
   static void demandSession(State state, long session) {
     if (state.sessions().get(session) == null) {
-      throw SessionException.noSession(SessionId.format(session));
+      throw SessionErrors.noSession(SessionId.format(session));
     }
   }
 
-  static void demandRoom(Reason reason, String what, int actual, int max) {
+  static void demandRoom(ErrorCode reason, String what, int actual, int max) {
     if (actual >= max) {
-      throw CoordinationException.of(
-          reason,
-          what + " is full: it has " + actual + " entries.",
-          Map.of("actual", actual, "max", max));
+      throw new MusterException(reason, what + " is full: it has " + actual + " entries.")
+          .with(Map.of("actual", actual, "max", max));
     }
   }
 

@@ -1,9 +1,9 @@
 package dev.muster.coordination.sync;
 
 import dev.muster.coordination.Place;
-import dev.muster.core.Path;
-import dev.muster.core.Session;
-import dev.muster.core.State;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Session;
+import dev.muster.store.core.State;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,10 +1,11 @@
 package dev.muster.coordination.sync;
 
-import dev.muster.coordination.CoordinationException;
 import dev.muster.coordination.CoordinationLimits;
-import dev.muster.core.Bytes;
-import dev.muster.core.Limits;
-import dev.muster.core.PlainText;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.PlainText;
 
 /**
  * What a session wants of a synchronizer.
@@ -26,21 +27,21 @@ public record Claim(int permits, String note, Bytes data, long request) {
   public static final int ALL = Integer.MAX_VALUE;
 
   /**
-   * @throws CoordinationException if the permits are fewer than one, or the note is not plain
-   * @throws dev.muster.core.LimitExceededException if the note or the data are too long
+   * @throws MusterException if the permits are fewer than one, or the note is not plain
+   * @throws dev.muster.store.core.LimitExceededException if the note or the data are too long
    */
   public Claim {
     if (permits < 1) {
-      throw CoordinationException.of(
-          CoordinationException.Reason.INVALID_PERMITS,
+      throw new MusterException(
+          ErrorCode.INVALID_PERMITS,
           "A claim must request at least one permit, not " + permits + ".");
     }
     String text = note;
     PlainText.firstFault(note)
         .ifPresent(
             fault -> {
-              throw CoordinationException.of(
-                  CoordinationException.Reason.INVALID_TEXT,
+              throw new MusterException(
+                  ErrorCode.INVALID_FIELD,
                   "Invalid note: " + PlainText.describe(text, fault) + ".");
             });
     Limits.atMost(

@@ -1,15 +1,14 @@
 package dev.muster.coordination.sync;
 
-import dev.muster.coordination.CoordinationException;
-import dev.muster.coordination.CoordinationException.Reason;
-import dev.muster.core.Change;
-import dev.muster.core.Refusal;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.ledger.RefusedException;
-import dev.muster.ledger.Step;
-import dev.muster.ledger.Steps;
-import dev.muster.session.SessionException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Refusal;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.RejectedException;
+import dev.muster.store.replicated.Step;
+import dev.muster.store.replicated.Steps;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -27,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Acquires and releases. Whose session it is was looked at before. Methods return at once, from any
- * thread; futures end as {@link dev.muster.ledger.Ledger}'s do, and with {@link
- * CoordinationException} or {@link SessionException} where the answer is no.
+ * thread; futures end as {@link dev.muster.store.replicated.Ledger}'s do, and with {@link
+ * MusterException} or {@link MusterException} where the answer is no.
  *
  * <p>Every change grants what it makes free in the same revision. Only where a holder dies is
  * nobody there to do so: {@link Successions} does, on the leader.
@@ -49,7 +48,7 @@ public final class Claims {
    * nothing: a session that holds all of it is told so, one that waits keeps its place.
    *
    * @param wait whether to wait in the queue if it cannot be had at once; else that is refused,
-   *     {@link Reason#NOT_ACQUIRED}
+   *     {@link ErrorCode#NOT_ACQUIRED}
    */
   public CompletableFuture<Standing> claim(
       SortedMap<SyncKey, Claim> claims, long session, boolean wait) {
@@ -202,7 +201,7 @@ public final class Claims {
                       ? failure.getCause()
                       : failure;
               boolean full =
-                  cause instanceof RefusedException refused
+                  cause instanceof RejectedException refused
                       && refused.refused().why() == Refusal.DATA_BUDGET;
               return full ? release.apply(false) : CompletableFuture.failedFuture(cause);
             });
@@ -249,7 +248,7 @@ public final class Claims {
    * Has a session wait no longer on behalf of a request whose time is up.
    *
    * @return how its claim stands: it may have been granted just before, or wait on behalf of a
-   *     later request. Fails with {@link Reason#NOT_ACQUIRED} once it waits no longer
+   *     later request. Fails with {@link ErrorCode#NOT_ACQUIRED} once it waits no longer
    */
   public CompletableFuture<Standing> withdraw(
       Collection<SyncKey> keys, long session, long request) {
@@ -279,7 +278,7 @@ public final class Claims {
             return tellOrSubmit(
                 state, plan, now -> new Withdrawn(standing(now, keys, session), null));
           }
-          CoordinationException refusal = Refusals.notAcquired(state, keys, plan);
+          MusterException refusal = Refusals.notAcquired(state, keys, plan);
           if (plan.isEmpty()) {
             throw refusal;
           }
@@ -291,7 +290,7 @@ public final class Claims {
   }
 
   /** What became of a claim: it was granted just before, or it is over. */
-  private record Withdrawn(@Nullable Standing granted, @Nullable CoordinationException refusal) {
+  private record Withdrawn(@Nullable Standing granted, @Nullable MusterException refusal) {
     Standing standing() {
       if (granted == null) {
         throw refusal == null
@@ -381,7 +380,8 @@ public final class Claims {
           }
           plan.prepare(key);
           plan.add(
-              new Change.Put(key.settings(), dev.muster.core.Bytes.EMPTY, settings.attributes()));
+              new Change.Put(
+                  key.settings(), dev.muster.store.core.Bytes.EMPTY, settings.attributes()));
           return submit(plan, Reply.Done::revision);
         });
   }
@@ -397,11 +397,11 @@ public final class Claims {
             return new Step.Tell<>(state.revision());
           }
           if (sync.holdersCount() + sync.waitersCount() + sync.embargoes().size() > 0) {
-            throw CoordinationException.of(
-                Reason.IN_USE,
-                Refusals.inTheWay(state, sync, sync.waitersCount())
-                    + " It can be deleted only when it has no holders or waiters.",
-                Refusals.members(state, List.of(key), plan));
+            throw new MusterException(
+                    ErrorCode.IN_USE,
+                    Refusals.inTheWay(state, sync, sync.waitersCount())
+                        + " It can be deleted only when it has no holders or waiters.")
+                .with(Refusals.members(state, List.of(key), plan));
           }
           plan.add(new Change.DeleteSubtree(key.path()));
           return submit(plan, Reply.Done::revision);
@@ -418,7 +418,7 @@ public final class Claims {
   private <T> Step<T> tellOrSubmit(State state, Plan plan, Function<State, T> answer) {
     return plan.isEmpty()
         ? new Step.Tell<>(answer.apply(state))
-        : submit(plan, done -> answer.apply(steps.ledger().local()));
+        : submit(plan, done -> answer.apply(steps.store().local()));
   }
 
   /** Submits a plan; what can be granted after it is granted next. */
@@ -427,7 +427,7 @@ public final class Claims {
         plan.command(),
         done -> {
           Set<SyncKey> places = new TreeSet<>(plan.seen());
-          State now = steps.ledger().local();
+          State now = steps.store().local();
           plan.moved().forEach(session -> places.addAll(Blockers.places(now, session)));
           places.forEach(this::settle);
           return answer.apply(done);
@@ -435,7 +435,7 @@ public final class Claims {
   }
 
   private void settle(SyncKey key) {
-    State now = steps.ledger().local();
+    State now = steps.store().local();
     if (!canSettle(now, key)) {
       return;
     }

@@ -1,8 +1,8 @@
 package dev.muster.coordination.sync;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Node;
-import dev.muster.session.SessionId;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Node;
+import dev.muster.store.session.SessionId;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.muster.coordination.sync;
 
-import dev.muster.core.Node;
+import dev.muster.store.core.Node;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 

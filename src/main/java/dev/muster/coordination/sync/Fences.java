@@ -1,9 +1,9 @@
 package dev.muster.coordination.sync;
 
-import dev.muster.coordination.CoordinationException;
-import dev.muster.coordination.CoordinationException.Reason;
-import dev.muster.core.Guard;
-import dev.muster.core.State;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +17,7 @@ final class Fences {
   /**
    * The guards that hold as long as the tokens are not stale.
    *
-   * @throws CoordinationException if one is, in this state
+   * @throws MusterException if one is, in this state
    */
   static List<Guard> guards(State state, List<Fence> fences) {
     List<Guard> guards = new ArrayList<>(fences.size());
@@ -37,21 +37,21 @@ final class Fences {
    *
    * @param sync as it is now, if that was looked at
    */
-  static CoordinationException stale(SyncKey key, long token, @Nullable Synchronizer sync) {
+  static MusterException stale(SyncKey key, long token, @Nullable Synchronizer sync) {
     Map<String, Object> members = new LinkedHashMap<>();
     members.put(key.kind().text(), key.name());
     members.put("token", token);
     if (sync != null) {
       members.put("actual", sync.holders().stream().map(Contender::revision).limit(16).toList());
     }
-    return CoordinationException.of(
-        Reason.STALE_TOKEN,
-        "Token "
-            + token
-            + " of "
-            + key
-            + " is stale because its owner is no longer a holder. Acquire a new token and check"
-            + " for changes made in the meantime.",
-        members);
+    return new MusterException(
+            ErrorCode.STALE_TOKEN,
+            "Token "
+                + token
+                + " of "
+                + key
+                + " is stale because its owner is no longer a holder. Acquire a new token and check"
+                + " for changes made in the meantime.")
+        .with(members);
   }
 }

@@ -1,12 +1,12 @@
 package dev.muster.coordination.sync;
 
-import dev.muster.coordination.CoordinationException;
-import dev.muster.coordination.CoordinationException.Reason;
 import dev.muster.coordination.CoordinationLimits;
-import dev.muster.core.Session;
-import dev.muster.core.State;
-import dev.muster.session.SessionException;
-import dev.muster.session.SessionId;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Session;
+import dev.muster.store.core.State;
+import dev.muster.store.session.SessionErrors;
+import dev.muster.store.session.SessionId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -27,27 +27,27 @@ final class Refusals {
 
   static void demandSession(State state, long session) {
     if (state.sessions().get(session) == null) {
-      throw SessionException.noSession(SessionId.format(session));
+      throw SessionErrors.noSession(SessionId.format(session));
     }
   }
 
   static void demandPossible(Synchronizer sync, Claim claim) {
     if (!sync.isDefined()) {
-      throw CoordinationException.of(
-          Reason.UNKNOWN_SEMAPHORE,
+      throw new MusterException(
+          ErrorCode.UNKNOWN_SEMAPHORE,
           "The " + sync.key() + " does not exist. Create it by setting its number of permits.");
     }
     if (claim.permits() > sync.capacity()) {
-      throw CoordinationException.of(
-          Reason.INVALID_PERMITS,
-          "The "
-              + sync.key()
-              + " has only "
-              + sync.capacity()
-              + " permits, so "
-              + claim.permits()
-              + " cannot be acquired.",
-          Map.of("max", sync.capacity()));
+      throw new MusterException(
+              ErrorCode.INVALID_PERMITS,
+              "The "
+                  + sync.key()
+                  + " has only "
+                  + sync.capacity()
+                  + " permits, so "
+                  + claim.permits()
+                  + " cannot be acquired.")
+          .with(Map.of("max", sync.capacity()));
     }
   }
 
@@ -72,10 +72,10 @@ final class Refusals {
     }
   }
 
-  private static CoordinationException differs(
+  private static MusterException differs(
       SyncKey key, String does, Map<String, Integer> has, Map<String, Integer> wants) {
-    return CoordinationException.of(
-        Reason.CLAIM_DIFFERS,
+    return new MusterException(
+        ErrorCode.CLAIM_DIFFERS,
         "The session "
             + does
             + " "
@@ -99,7 +99,7 @@ final class Refusals {
   }
 
   /** Locks that are wanted together, of which a session has some in a way of their own. */
-  static CoordinationException mixed(Plan plan, Collection<SyncKey> keys, long session) {
+  static MusterException mixed(Plan plan, Collection<SyncKey> keys, long session) {
     String each =
         keys.stream()
             .map(
@@ -110,18 +110,18 @@ final class Refusals {
                   return (holds ? "holds " : waits ? "is waiting for " : "has no claim on ") + key;
                 })
             .collect(Collectors.joining(", "));
-    return CoordinationException.of(
-        Reason.CLAIM_DIFFERS,
+    return new MusterException(
+        ErrorCode.CLAIM_DIFFERS,
         "The session " + each + ". Release the locks, then acquire them together.");
   }
 
   /** There is room for one more of those who hold, or of those who wait. */
   static void demandRoom(SyncKey key, int contenders) {
     if (contenders >= CoordinationLimits.CONTENDERS_MAX) {
-      throw CoordinationException.of(
-          Reason.TOO_MANY_CONTENDERS,
-          "The " + key + " has reached its limit of " + contenders + " holders or waiters.",
-          Map.of("actual", contenders, "max", CoordinationLimits.CONTENDERS_MAX));
+      throw new MusterException(
+              ErrorCode.TOO_MANY_CONTENDERS,
+              "The " + key + " has reached its limit of " + contenders + " holders or waiters.")
+          .with(Map.of("actual", contenders, "max", CoordinationLimits.CONTENDERS_MAX));
     }
   }
 
@@ -131,13 +131,13 @@ final class Refusals {
     }
   }
 
-  static CoordinationException staleToken(SyncKey key, long token) {
+  static MusterException staleToken(SyncKey key, long token) {
     return Fences.stale(key, token, null);
   }
 
-  static CoordinationException notHeld(SyncKey key, long session) {
-    return CoordinationException.of(
-        Reason.NOT_HELD,
+  static MusterException notHeld(SyncKey key, long session) {
+    return new MusterException(
+        ErrorCode.NOT_HELD,
         "Session "
             + SessionId.format(session)
             + " is not holding or waiting for "
@@ -145,9 +145,9 @@ final class Refusals {
             + ". The claim may have been released.");
   }
 
-  static CoordinationException onlyWaits(SyncKey key, long session) {
-    return CoordinationException.of(
-        Reason.NOT_HELD,
+  static MusterException onlyWaits(SyncKey key, long session) {
+    return new MusterException(
+        ErrorCode.NOT_HELD,
         "Session "
             + SessionId.format(session)
             + " is waiting for "
@@ -155,7 +155,7 @@ final class Refusals {
             + " and does not hold it yet.");
   }
 
-  static CoordinationException notAcquired(State state, Collection<SyncKey> keys, Plan plan) {
+  static MusterException notAcquired(State state, Collection<SyncKey> keys, Plan plan) {
     List<String> details = new ArrayList<>();
     for (SyncKey key : keys) {
       Synchronizer sync = plan.see(key);
@@ -164,12 +164,12 @@ final class Refusals {
         details.add(inTheWay(state, sync, waiters));
       }
     }
-    return CoordinationException.of(
-        Reason.NOT_ACQUIRED,
-        details.isEmpty()
-            ? "The wait ended just before the claim could be granted. Try again."
-            : String.join(" ", details),
-        members(state, keys, plan));
+    return new MusterException(
+            ErrorCode.NOT_ACQUIRED,
+            details.isEmpty()
+                ? "The wait ended just before the claim could be granted. Try again."
+                : String.join(" ", details))
+        .with(members(state, keys, plan));
   }
 
   /** Such as {@code lock 'orders' is held by 'nightly run on host 7', and 2 wait for it}. */

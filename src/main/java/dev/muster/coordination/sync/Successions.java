@@ -1,16 +1,16 @@
 package dev.muster.coordination.sync;
 
 import dev.muster.coordination.Place;
-import dev.muster.core.Command;
-import dev.muster.core.Event;
-import dev.muster.core.Node;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.duty.Duty;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.Ledger;
-import dev.muster.watch.Changes;
-import dev.muster.watch.Scope;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Event;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.LeaderTask;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.watch.Changes;
+import dev.muster.store.watch.Scope;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * been kept back for the lock-delay. Looks at every synchronizer when it begins, from then on at
  * those that something happens to.
  */
-public final class Successions implements Duty {
+public final class Successions implements LeaderTask {
   /** Synchronizers looked at in one tick; the next one goes on behind them. */
   static final int LOOKED_AT_MAX = 10_000;
 
@@ -36,7 +36,7 @@ public final class Successions implements Duty {
 
   private static final Logger LOG = Logger.getLogger(Successions.class);
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
 
   /** Guarded by this, as all that follows: answers come on other threads. */
   private final Set<SyncKey> underWay = new HashSet<>();
@@ -46,7 +46,7 @@ public final class Successions implements Duty {
   /** When what is kept back of a session is free, by the tenure's clock. */
   private final Map<SyncKey, Map<Long, Long>> ends = new HashMap<>();
 
-  private Tenure tenure = new Tenure(0);
+  private LeaderTerm leaderTerm = new LeaderTerm(0);
   private @Nullable CompletableFuture<Changes> changes;
 
   /** Where the look at all that are there goes on; absent once it is through. */
@@ -57,16 +57,16 @@ public final class Successions implements Duty {
     static final Cursor START = new Cursor("", "", "");
   }
 
-  public Successions(Ledger ledger) {
-    this.ledger = ledger;
+  public Successions(ReplicatedStore store) {
+    this.store = store;
   }
 
   @Override
-  public synchronized void begin(Tenure newTenure) {
+  public synchronized void begin(LeaderTerm newTenure) {
     end();
-    tenure = newTenure;
+    leaderTerm = newTenure;
     cursor = Cursor.START;
-    follow(ledger.local().revision());
+    follow(store.local().revision());
   }
 
   @Override
@@ -82,13 +82,13 @@ public final class Successions implements Duty {
   }
 
   private void follow(long afterRevision) {
-    changes = ledger.changes(Scope.SUBTREE, Place.ALL, afterRevision);
+    changes = store.changes(Scope.SUBTREE, Place.ALL, afterRevision);
   }
 
   @Override
   public synchronized void tick(long tenureMillis) {
     take();
-    State state = ledger.local(); // has all that was taken note of
+    State state = store.local(); // has all that was taken note of
     scan(state);
     Set<SyncKey> now = new LinkedHashSet<>(toLookAt);
     toLookAt.clear();
@@ -110,7 +110,7 @@ public final class Successions implements Duty {
       return;
     }
     Changes answer = asked.isCompletedExceptionally() ? null : asked.join();
-    State state = ledger.local();
+    State state = store.local();
     if (answer instanceof Changes.Batch batch) {
       Set<Long> moved = new HashSet<>();
       for (Event event : batch.events()) {
@@ -205,20 +205,20 @@ public final class Successions implements Duty {
       toLookAt.add(key);
     }
     if (!plan.isEmpty()) {
-      propose(key, plan.command(tenure.fence()));
+      propose(key, plan.command(leaderTerm.fence()));
     }
   }
 
   private void propose(SyncKey key, Command command) {
-    CompletableFuture<Reply> proposed = ledger.submit(command);
+    CompletableFuture<Reply> proposed = store.submit(command);
     underWay.add(key);
-    Tenure proposedIn = tenure;
+    LeaderTerm proposedIn = leaderTerm;
     var unused = proposed.whenComplete((reply, failed) -> settled(proposedIn, key));
   }
 
   /** Whatever became of it: another look tells. */
-  private synchronized void settled(Tenure proposedIn, SyncKey key) {
-    if (proposedIn.equals(tenure) && underWay.remove(key)) {
+  private synchronized void settled(LeaderTerm proposedIn, SyncKey key) {
+    if (proposedIn.equals(leaderTerm) && underWay.remove(key)) {
       toLookAt.add(key);
     }
   }

@@ -2,8 +2,8 @@ package dev.muster.coordination.sync;
 
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.Place;
-import dev.muster.core.Path;
-import dev.muster.session.SessionId;
+import dev.muster.store.core.Path;
+import dev.muster.store.session.SessionId;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +45,7 @@ public record SyncKey(String namespace, Kind kind, String name) implements Compa
   }
 
   /**
-   * @throws dev.muster.coordination.CoordinationException if the name is none
+   * @throws dev.muster.error.MusterException if the name is none
    */
   public SyncKey {
     CoordinationLimits.checkName(kind.text(), name);

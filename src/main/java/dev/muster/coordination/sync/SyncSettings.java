@@ -1,9 +1,10 @@
 package dev.muster.coordination.sync;
 
-import dev.muster.coordination.CoordinationException;
 import dev.muster.coordination.CoordinationLimits;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -22,13 +23,13 @@ public record SyncSettings(@Nullable Integer permits, long lockDelayMillis) {
   private static final String LOCK_DELAY = "lock-delay-millis";
 
   /**
-   * @throws CoordinationException if there would be less than one permit, or too many
-   * @throws dev.muster.core.LimitExceededException if the delay is too long
+   * @throws MusterException if there would be less than one permit, or too many
+   * @throws dev.muster.store.core.LimitExceededException if the delay is too long
    */
   public SyncSettings {
     if (permits != null && (permits < 1 || permits > CoordinationLimits.PERMITS_MAX)) {
-      throw CoordinationException.of(
-          CoordinationException.Reason.INVALID_PERMITS,
+      throw new MusterException(
+          ErrorCode.INVALID_PERMITS,
           "A semaphore must have 1 to "
               + CoordinationLimits.PERMITS_MAX
               + " permits, not "

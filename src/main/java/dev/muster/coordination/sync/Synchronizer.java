@@ -1,7 +1,7 @@
 package dev.muster.coordination.sync;
 
-import dev.muster.core.Node;
-import dev.muster.core.State;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -36,7 +36,7 @@ public final class Synchronizer {
   /**
    * As it is in a state; one that nobody uses is free.
    *
-   * @throws dev.muster.coordination.CoordinationException if the namespace does not exist
+   * @throws dev.muster.error.MusterException if the namespace does not exist
    */
   public static Synchronizer of(State state, SyncKey key) {
     return new Synchronizer(key, key.place().find(state));

@@ -1,7 +1,7 @@
 package dev.muster.format.parse;
 
 import dev.muster.format.SourceText;
-import dev.muster.memory.Heap;
+import dev.muster.store.memory.Heap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 

@@ -1,7 +1,7 @@
 package dev.muster.migration.zookeeper;
 
-import dev.muster.core.Bytes;
 import dev.muster.service.znode.KeeperCode;
+import dev.muster.store.core.Bytes;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

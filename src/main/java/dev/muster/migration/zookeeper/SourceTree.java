@@ -1,8 +1,8 @@
 package dev.muster.migration.zookeeper;
 
-import dev.muster.core.Acl;
-import dev.muster.core.Bytes;
-import dev.muster.core.Life;
+import dev.muster.store.core.Acl;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Life;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;

@@ -1,13 +1,13 @@
 package dev.muster.migration.zookeeper;
 
-import dev.muster.core.Acl;
-import dev.muster.core.Change;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Stat;
-import dev.muster.core.Tree;
 import dev.muster.service.znode.ImportedZnodes;
+import dev.muster.store.core.Acl;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Stat;
+import dev.muster.store.core.Tree;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,10 +2,10 @@ package dev.muster.migration.zookeeper;
 
 import dev.muster.backup.Backup;
 import dev.muster.backup.ClusterRestore;
-import dev.muster.core.Limits;
-import dev.muster.core.Settings;
-import dev.muster.core.State;
-import dev.muster.core.Tree;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Settings;
+import dev.muster.store.core.State;
+import dev.muster.store.core.Tree;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package dev.muster.protocol.apollo;
 import dev.muster.access.Admittance;
 import dev.muster.access.Identity;
 import dev.muster.config.transfer.ApolloNames;
-import dev.muster.core.Bytes;
+import dev.muster.error.MusterException;
 import dev.muster.format.Format;
 import dev.muster.protocol.http.HttpCalls;
 import dev.muster.protocol.http.HttpResult;
@@ -12,13 +12,13 @@ import dev.muster.protocol.http.adapter.HttpAdapter;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.protocol.http.adapter.SpringBootErrors;
 import dev.muster.service.Action;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Workers;
 import dev.muster.service.access.SigningKeyService;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.fallback.FallbackService;
 import dev.muster.service.config.fallback.FallbackService.Watch;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.Bytes;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
@@ -71,7 +71,7 @@ public class ApolloAdapter extends HttpAdapter {
   }
 
   @Override
-  protected HttpResult encode(RoutingContext context, ServiceException error) {
+  protected HttpResult encode(RoutingContext context, MusterException error) {
     return SpringBootErrors.encode(context, error);
   }
 

@@ -1,8 +1,8 @@
 package dev.muster.protocol.apollo;
 
 import dev.muster.config.transfer.ApolloNames;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.adapter.Exchange;
-import dev.muster.service.ServiceException;
 import dev.muster.service.config.fallback.Fallback;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +64,7 @@ record AppScope(String app, List<String> clusters) {
 
   private static String segment(String parameter, String value) {
     if (value.contains("/")) {
-      throw ServiceException.invalidParameter(parameter, "must not contain a slash");
+      throw MusterException.invalidParameter(parameter, "must not contain a slash");
     }
     return value;
   }

@@ -1,9 +1,9 @@
 package dev.muster.protocol.apollo;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Json;
 import dev.muster.protocol.http.adapter.Exchange;
-import dev.muster.service.ServiceException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,14 +22,14 @@ final class Notifications {
   static Map<String, Long> decode(Exchange exchange) {
     JsonNode list = parse("notifications", exchange.required("notifications"));
     if (!list.isArray() || list.isEmpty() || list.size() > NAMESPACES_MAX) {
-      throw ServiceException.invalidParameter(
+      throw MusterException.invalidParameter(
           "notifications", "must be an array of 1 to " + NAMESPACES_MAX + " namespaces");
     }
     Map<String, Long> ids = new LinkedHashMap<>();
     for (JsonNode entry : list) {
       String name = entry.path("namespaceName").asText("");
       if (name.isEmpty()) {
-        throw ServiceException.invalidParameter(
+        throw MusterException.invalidParameter(
             "notifications", "must have a namespaceName in each entry");
       }
       ids.merge(name, entry.path("notificationId").asLong(-1), Math::min);
@@ -62,8 +62,8 @@ final class Notifications {
   private static JsonNode parse(String parameter, String json) {
     try {
       return Json.decode(json.getBytes(StandardCharsets.UTF_8), JsonNode.class);
-    } catch (ServiceException malformed) {
-      throw ServiceException.invalidParameter(parameter, "must be JSON: " + malformed.detail());
+    } catch (MusterException malformed) {
+      throw MusterException.invalidParameter(parameter, "must be JSON: " + malformed.detail());
     }
   }
 }

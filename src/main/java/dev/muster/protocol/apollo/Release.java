@@ -1,14 +1,14 @@
 package dev.muster.protocol.apollo;
 
 import dev.muster.config.transfer.ApolloNames;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.PropertyView;
 import dev.muster.format.edit.PropertyText;
 import dev.muster.format.parse.Document;
 import dev.muster.protocol.http.Numbers;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.config.fallback.FallbackService.SelectedItem;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -93,8 +93,8 @@ record Release(List<SelectedItem> items, long version) {
     return text;
   }
 
-  private static ServiceException unreadable(SelectedItem item, String expected) {
-    return new ServiceException(
+  private static MusterException unreadable(SelectedItem item, String expected) {
+    return new MusterException(
         ErrorCode.UNREADABLE_LAYER, "Item '" + item.name() + "' is not " + expected + ".");
   }
 }

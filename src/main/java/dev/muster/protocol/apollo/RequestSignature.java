@@ -1,10 +1,10 @@
 package dev.muster.protocol.apollo;
 
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpCalls;
 import dev.muster.protocol.http.Numbers;
 import dev.muster.protocol.http.adapter.Exchange;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -30,13 +30,13 @@ record RequestSignature(String app, List<String> signedTexts, String signature) 
   static RequestSignature parse(Exchange exchange, long nowMillis) {
     String[] parts = exchange.header("Authorization").substring(SCHEME.length()).split(":", -1);
     if (parts.length != 2) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.INVALID_TOKEN,
           "The Authorization header must be `Apollo <appId>:<signature>`.");
     }
     String timestamp = exchange.header("Timestamp");
     if (Math.abs(nowMillis - Numbers.whole(timestamp)) > CLOCK_SKEW_MILLIS_MAX) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.INVALID_TOKEN,
           "The Timestamp header must be within one minute of the server's clock.");
     }

@@ -1,10 +1,10 @@
 package dev.muster.protocol.consul;
 
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.HttpAdapter;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import io.quarkus.arc.All;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
@@ -37,19 +37,19 @@ public class ConsulAdapter extends HttpAdapter {
   @Override
   protected String namespace(Exchange exchange) {
     if (!exchange.parameter("dc", datacenter).equalsIgnoreCase(datacenter)) {
-      throw new ServiceException(
+      throw new MusterException(
               ErrorCode.INVALID_PARAMETER,
               "No path to datacenter: muster.consul.datacenter is '" + datacenter + "'.")
           .withStatus(500);
     }
     for (String parameter : List.of("peer", "sameness-group")) {
       if (!exchange.parameter(parameter, "").isEmpty()) {
-        throw ServiceException.invalidParameter(parameter, "is not supported: Muster has no peers");
+        throw MusterException.invalidParameter(parameter, "is not supported: Muster has no peers");
       }
     }
     String partition = exchange.parameter("partition", exchange.header("X-Consul-Partition"));
     if (!partition.isEmpty() && !partition.equals(DEFAULT_NAMESPACE)) {
-      throw ServiceException.invalidParameter(
+      throw MusterException.invalidParameter(
           "partition", "must be default: Muster has no other partitions");
     }
     String selected = exchange.parameter("ns", exchange.header("X-Consul-Namespace"));
@@ -60,7 +60,7 @@ public class ConsulAdapter extends HttpAdapter {
 
   /** Uses the statuses and phrases by which Consul's clients classify errors. */
   @Override
-  protected HttpResult encode(RoutingContext context, ServiceException error) {
+  protected HttpResult encode(RoutingContext context, MusterException error) {
     return switch (error.code()) {
       case INVALID_TOKEN -> text(403, "ACL not found: " + error.detail());
       case TOKEN_NEEDED, NOT_ALLOWED -> text(403, "Permission denied: " + error.detail());

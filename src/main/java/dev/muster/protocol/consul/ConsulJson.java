@@ -7,12 +7,12 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.Json;
 import dev.muster.protocol.http.SurrogateCheck;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Workers;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.buffer.Buffer;
@@ -60,8 +60,8 @@ public final class ConsulJson {
       T value = json.length == 0 ? null : MAPPER.readValue(json, type);
       return value == null ? MAPPER.readValue(EMPTY_OBJECT, type) : value;
     } catch (IOException malformed) {
-      ServiceException cause = Json.problem(malformed);
-      throw new ServiceException(cause.code(), "Request decode failed: " + cause.detail());
+      MusterException cause = Json.problem(malformed);
+      throw new MusterException(cause.code(), "Request decode failed: " + cause.detail());
     }
   }
 

@@ -1,10 +1,10 @@
 package dev.muster.protocol.consul;
 
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.cluster.ReplicaStatus;
@@ -27,7 +27,7 @@ public record ConsulQuery(
   public static ConsulQuery of(Exchange exchange, ReplicaStatus replica) {
     boolean stale = exchange.has("stale") || exchange.has("max_stale") || exchange.has("cached");
     if (stale && exchange.has("consistent")) {
-      throw ServiceException.invalidParameter("consistent", "conflicts with 'stale' and 'cached'");
+      throw MusterException.invalidParameter("consistent", "conflicts with 'stale' and 'cached'");
     }
     long index = unsigned(exchange, "index");
     Duration wait = GoDuration.parse("wait time", exchange.parameter("wait", "0"));
@@ -45,7 +45,7 @@ public record ConsulQuery(
     try {
       return Long.parseUnsignedLong(exchange.parameter(name, "0"));
     } catch (NumberFormatException malformed) {
-      throw ServiceException.invalidParameter(name, "must be an unsigned 64-bit integer");
+      throw MusterException.invalidParameter(name, "must be an unsigned 64-bit integer");
     }
   }
 
@@ -84,7 +84,7 @@ public record ConsulQuery(
   private ReplicaStatus.LeaderContact leaderContact() {
     ReplicaStatus.LeaderContact leader = replica.contact();
     if (!stale && !leader.known()) {
-      throw new ServiceException(ErrorCode.UNAVAILABLE, "No cluster leader");
+      throw new MusterException(ErrorCode.UNAVAILABLE, "No cluster leader");
     }
     return leader;
   }

@@ -1,6 +1,6 @@
 package dev.muster.protocol.consul;
 
-import dev.muster.service.ServiceException;
+import dev.muster.error.MusterException;
 import java.util.Locale;
 
 /** Parses boolean parameters in the spellings that Go accepts. */
@@ -11,7 +11,7 @@ public final class GoBoolean {
     return switch (text.toLowerCase(Locale.ROOT)) {
       case "1", "t", "true" -> true;
       case "0", "f", "false" -> false;
-      default -> throw ServiceException.invalidParameter(parameter, "must be true or false");
+      default -> throw MusterException.invalidParameter(parameter, "must be true or false");
     };
   }
 }

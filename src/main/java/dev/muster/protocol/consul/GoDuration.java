@@ -1,7 +1,7 @@
 package dev.muster.protocol.consul;
 
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,7 +29,7 @@ public final class GoDuration {
     }
     boolean complete = text.equals("0") || (end > 0 && end == text.length());
     if (!complete || nanos >= (double) Long.MAX_VALUE) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.BAD_REQUEST,
           "Invalid " + name + ": expected a duration with a unit, such as 10s or 1m30s.");
     }

@@ -1,7 +1,7 @@
 package dev.muster.protocol.dns;
 
-import dev.muster.core.Bytes;
 import dev.muster.service.discovery.PublicCatalog.Snapshot;
+import dev.muster.store.core.Bytes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

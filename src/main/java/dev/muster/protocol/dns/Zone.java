@@ -4,7 +4,7 @@ import dev.muster.discovery.AgentOptions;
 import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.Selection;
-import dev.muster.selector.Selector;
+import dev.muster.format.selector.Selector;
 import dev.muster.service.discovery.PublicCatalog.Snapshot;
 import dev.muster.service.discovery.ServiceView;
 import java.net.Inet4Address;

@@ -1,10 +1,10 @@
 package dev.muster.protocol.eureka;
 
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.HttpAdapter;
 import dev.muster.service.Action;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
@@ -42,7 +42,7 @@ class EurekaAdapter extends HttpAdapter {
   }
 
   @Override
-  protected HttpResult encode(RoutingContext context, ServiceException error) {
+  protected HttpResult encode(RoutingContext context, MusterException error) {
     HttpResult result = HttpResult.of(error.status());
     // Spring parses any body of a heartbeat's 404 as an instance, and then fails to register again.
     return error.code() == ErrorCode.UNKNOWN_INSTANCE || error.code() == ErrorCode.UNKNOWN_SERVICE

@@ -1,7 +1,7 @@
 package dev.muster.protocol.eureka;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.service.ServiceException;
+import dev.muster.error.MusterException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -49,15 +49,15 @@ record InstanceInfo(
   static InstanceInfo parse(String app, JsonNode document) {
     JsonNode json = document.path("instance");
     if (!json.isObject()) {
-      throw ServiceException.invalidField("instance", "must be an object");
+      throw MusterException.invalidField("instance", "must be an object");
     }
     for (String required : List.of("hostName", "ipAddr", "app")) {
       if (scalar(json, required).isEmpty()) {
-        throw ServiceException.invalidField(required, "is required");
+        throw MusterException.invalidField(required, "is required");
       }
     }
     if (!scalar(json, "app").equalsIgnoreCase(app)) {
-      throw ServiceException.invalidField("app", "must match the application in the URL");
+      throw MusterException.invalidField("app", "must match the application in the URL");
     }
     Map<String, String> dataCenter =
         scalar(json, Field.DATA_CENTER.path).equals("Amazon")
@@ -73,7 +73,7 @@ record InstanceInfo(
         continue;
       }
       if (!field.syntax.accepts(value)) {
-        throw ServiceException.invalidField(field.path, "must be " + field.syntax.description);
+        throw MusterException.invalidField(field.path, "must be " + field.syntax.description);
       }
       fields.put(field, value);
     }
@@ -93,7 +93,7 @@ record InstanceInfo(
     Map<String, String> metadata = new TreeMap<>();
     for (var entry : parent.path("metadata").properties()) {
       if (entry.getValue().isContainerNode()) {
-        throw ServiceException.invalidField("metadata", "must have only scalar values");
+        throw MusterException.invalidField("metadata", "must have only scalar values");
       }
       if (!entry.getValue().isNull()) {
         metadata.put(entry.getKey(), entry.getValue().asText());

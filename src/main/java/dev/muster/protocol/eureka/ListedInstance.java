@@ -2,8 +2,8 @@ package dev.muster.protocol.eureka;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.core.Stat;
 import dev.muster.service.discovery.InstanceView;
+import dev.muster.store.core.Stat;
 import java.util.List;
 
 /**

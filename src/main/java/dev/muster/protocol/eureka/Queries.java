@@ -3,21 +3,21 @@ package dev.muster.protocol.eureka;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.muster.access.Verb;
-import dev.muster.core.Bytes;
 import dev.muster.discovery.Selection;
-import dev.muster.memory.Heap;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.ResponseCache;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.Addresses;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.discovery.CatalogService;
 import dev.muster.service.discovery.InstanceView;
 import dev.muster.service.discovery.ServiceSet;
 import dev.muster.service.discovery.ServiceView;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.memory.Heap;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -89,7 +89,7 @@ class Queries {
         services -> {
           List<ServiceView> named = named(services, app).toList();
           if (named.isEmpty()) {
-            throw new ServiceException(
+            throw new MusterException(
                 ErrorCode.UNKNOWN_SERVICE, "The application has no instances.");
           }
           Object source = named.size() == 1 ? named.get(0).identity() : services.identity();

@@ -10,17 +10,17 @@ import dev.muster.discovery.InstanceStatus;
 import dev.muster.discovery.Presence;
 import dev.muster.discovery.Registration;
 import dev.muster.discovery.Safeguards;
-import dev.muster.discovery.check.CheckLimits;
-import dev.muster.discovery.check.CheckSpec;
-import dev.muster.discovery.check.CheckTerms;
-import dev.muster.discovery.check.StatusRanges;
-import dev.muster.discovery.check.TargetPort;
-import dev.muster.discovery.check.TlsTerms;
+import dev.muster.discovery.health.check.CheckLimits;
+import dev.muster.discovery.health.check.CheckSpec;
+import dev.muster.discovery.health.check.CheckTerms;
+import dev.muster.discovery.health.check.StatusRanges;
+import dev.muster.discovery.health.check.TargetPort;
+import dev.muster.discovery.health.check.TlsTerms;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.Action;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.discovery.InstanceUpdateService;
 import dev.muster.service.discovery.InstanceUpdateService.Update;
 import dev.muster.service.discovery.InstanceView;
@@ -151,7 +151,7 @@ class Registrations {
         key,
         (current, stored) -> {
           if (!stored.isFromEureka()) {
-            throw new ServiceException(
+            throw new MusterException(
                 ErrorCode.BAD_REQUEST,
                 "The instance registered through another protocol. Change its metadata there.");
           }
@@ -273,7 +273,7 @@ class Registrations {
     return Status.find(value)
         .orElseThrow(
             () ->
-                ServiceException.invalidParameter(
+                MusterException.invalidParameter(
                     "value", "must be one of " + List.of(Status.values())));
   }
 
@@ -288,7 +288,7 @@ class Registrations {
         InstanceMapping.id(instanceId));
   }
 
-  static ServiceException unknownInstance() {
-    return new ServiceException(ErrorCode.UNKNOWN_INSTANCE, "The instance is not registered.");
+  static MusterException unknownInstance() {
+    return new MusterException(ErrorCode.UNKNOWN_INSTANCE, "The instance is not registered.");
   }
 }

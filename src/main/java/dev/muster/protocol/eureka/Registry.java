@@ -2,9 +2,9 @@ package dev.muster.protocol.eureka;
 
 import dev.muster.discovery.Selection;
 import dev.muster.discovery.ServiceSettings;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.eureka.ListedInstance.AppAndId;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.discovery.InstanceView;
 import dev.muster.service.discovery.ServiceSet;
@@ -194,8 +194,8 @@ final class Registry {
     }
   }
 
-  static ServiceException tooLarge() {
-    return new ServiceException(
+  static MusterException tooLarge() {
+    return new MusterException(
         ErrorCode.UNAVAILABLE,
         "The Eureka registry is too large for this node. Increase the heap or split the namespace.");
   }

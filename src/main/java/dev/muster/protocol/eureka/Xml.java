@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.muster.service.ErrorCode;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -49,7 +49,7 @@ final class Xml {
       reader.nextTag(); // Fails on a document type declaration.
       return JsonNodeFactory.instance.objectNode().set(reader.getLocalName(), read(reader, 1));
     } catch (XMLStreamException malformed) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.MALFORMED_BODY, "The request body is not valid XML: " + malformed.getMessage());
     }
   }

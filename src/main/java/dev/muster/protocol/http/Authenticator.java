@@ -4,9 +4,9 @@ import dev.muster.access.Admittance;
 import dev.muster.access.Holder;
 import dev.muster.access.Identity;
 import dev.muster.access.Tokens;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Caller;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.access.AuthenticationService;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.smallrye.mutiny.Uni;
@@ -98,7 +98,7 @@ public class Authenticator {
   }
 
   /** Adds the ways to authenticate to a 401 error. */
-  public void addChallenge(ServiceException error) {
+  public void addChallenge(MusterException error) {
     error.header("WWW-Authenticate", "Bearer realm=\"muster\"");
     if (singleSignOn.isEnabled()) {
       error.with("singleSignOn", true);
@@ -118,7 +118,7 @@ public class Authenticator {
 
   private static String bearerToken(String header) {
     if (!header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.INVALID_TOKEN,
           "The Authorization header must be `Bearer <token>`. To use a password, sign in at"
               + " /api/v1/access/session. For programs, create a token.");
@@ -138,6 +138,6 @@ public class Authenticator {
           " No role is assigned to the names in the client certificate: "
               + names.stream().map(Holder::toString).collect(Collectors.joining(", ", "", "."));
     }
-    throw new ServiceException(ErrorCode.TOKEN_NEEDED, detail);
+    throw new MusterException(ErrorCode.TOKEN_NEEDED, detail);
   }
 }

@@ -1,8 +1,8 @@
 package dev.muster.protocol.http;
 
-import dev.muster.service.ErrorCode;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Workers;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.smallrye.mutiny.Uni;
@@ -71,7 +71,7 @@ public final class Bodies {
   private static void requireJson(RoutingContext context) {
     String contentType = context.request().getHeader(HttpHeaderNames.CONTENT_TYPE);
     if (contentType != null && !isJson(contentType)) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.UNSUPPORTED_MEDIA_TYPE,
           "Unsupported Content-Type '" + contentType + "'. Send application/json in UTF-8.");
     }
@@ -92,11 +92,11 @@ public final class Bodies {
       return;
     }
     if (request.headers().contains(HttpHeaderNames.CONTENT_LENGTH)) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.AMBIGUOUS_LENGTH, "Send Content-Length or Transfer-Encoding, not both.");
     }
     if (codings.size() > 1 || !codings.get(0).trim().equalsIgnoreCase("chunked")) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.AMBIGUOUS_LENGTH, "The only supported Transfer-Encoding is 'chunked'.");
     }
   }
@@ -105,7 +105,7 @@ public final class Bodies {
   private static void checkUncompressed(HttpServerRequest request) {
     String coding = request.getHeader(HttpHeaderNames.CONTENT_ENCODING);
     if (coding != null && !coding.trim().equalsIgnoreCase("identity")) {
-      throw new ServiceException(
+      throw new MusterException(
               ErrorCode.UNSUPPORTED_CONTENT_ENCODING,
               "Content-Encoding is not supported. Send the body uncompressed.")
           .header("Accept-Encoding", "identity");
@@ -148,8 +148,8 @@ public final class Bodies {
         failure -> {
           vertx.cancelTimer(timer);
           LOG.debugf(failure, "Request body ended early");
-          ServiceException problem =
-              new ServiceException(
+          MusterException problem =
+              new MusterException(
                   ErrorCode.MALFORMED_BODY,
                   "The request body is truncated or its chunked encoding is malformed.");
           // Flush now: the connection closes as soon as this handler returns.
@@ -188,8 +188,8 @@ public final class Bodies {
     request.resume();
   }
 
-  private static ServiceException tooSlow(int bytes, long timeoutMillis) {
-    return new ServiceException(
+  private static MusterException tooSlow(int bytes, long timeoutMillis) {
+    return new MusterException(
             ErrorCode.BODY_TIMEOUT,
             "The request body timed out after "
                 + timeoutMillis
@@ -199,8 +199,8 @@ public final class Bodies {
         .with("maxMillis", timeoutMillis);
   }
 
-  private static ServiceException tooLarge(long bytes, int bytesMax) {
-    return new ServiceException(
+  private static MusterException tooLarge(long bytes, int bytesMax) {
+    return new MusterException(
             ErrorCode.BODY_TOO_LARGE,
             "The request body exceeds the limit of " + bytesMax + " bytes.")
         .with("limit", "body.bytes")

@@ -1,9 +1,9 @@
 package dev.muster.protocol.http;
 
-import dev.muster.ledger.UnavailableException;
-import dev.muster.memory.Heap;
+import dev.muster.error.MusterException;
 import dev.muster.service.Errors;
-import dev.muster.service.ServiceException;
+import dev.muster.store.memory.Heap;
+import dev.muster.store.replicated.UnavailableException;
 import io.vertx.ext.web.RoutingContext;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -48,7 +48,7 @@ public final class BodyBudget {
     RESERVED.addAndGet(-held.getAndSet(0));
   }
 
-  static ServiceException exhausted() {
+  static MusterException exhausted() {
     return Errors.of(
         new UnavailableException(
             UnavailableException.Outcome.NOT_DONE,

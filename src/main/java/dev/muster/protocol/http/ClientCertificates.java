@@ -1,10 +1,9 @@
 package dev.muster.protocol.http;
 
-import dev.muster.access.AccessException;
 import dev.muster.access.ClientCertificate;
 import dev.muster.access.Holder;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import io.vertx.core.http.HttpServerRequest;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
@@ -17,7 +16,7 @@ final class ClientCertificates {
   /**
    * Returns the names in the client certificate, in order of precedence; empty without one.
    *
-   * @throws ServiceException if the certificate is unreadable or has expired since the handshake
+   * @throws MusterException if the certificate is unreadable or has expired since the handshake
    */
   static List<Holder> names(HttpServerRequest request) {
     X509Certificate certificate =
@@ -29,13 +28,13 @@ final class ClientCertificates {
       certificate.checkValidity();
       return ClientCertificate.names(certificate);
     } catch (CertificateExpiredException | CertificateNotYetValidException invalid) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.INVALID_TOKEN,
           "The client certificate is expired or not yet valid. Its expiry time is "
               + certificate.getNotAfter().toInstant()
               + ".");
-    } catch (AccessException unreadable) {
-      throw new ServiceException(ErrorCode.INVALID_TOKEN, String.valueOf(unreadable.getMessage()));
+    } catch (MusterException unreadable) {
+      throw new MusterException(ErrorCode.INVALID_TOKEN, String.valueOf(unreadable.getMessage()));
     }
   }
 }

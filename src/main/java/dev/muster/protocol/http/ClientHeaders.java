@@ -1,8 +1,8 @@
 package dev.muster.protocol.http;
 
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
-import dev.muster.subscriber.ClientIdentity;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.subscription.ClientIdentity;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Map;
 import java.util.SortedMap;
@@ -32,16 +32,16 @@ public final class ClientHeaders {
 
   /** Parses the {@code labels} query parameter, such as {@code team=pay,zone=eu}. */
   public static SortedMap<String, String> labelsParameter(String text) {
-    return parse(text, rule -> ServiceException.invalidParameter("labels", rule));
+    return parse(text, rule -> MusterException.invalidParameter("labels", rule));
   }
 
-  private static ServiceException invalid(String header, String rule) {
-    return new ServiceException(ErrorCode.INVALID_HEADER, "The " + header + " header " + rule + ".")
+  private static MusterException invalid(String header, String rule) {
+    return new MusterException(ErrorCode.INVALID_HEADER, "The " + header + " header " + rule + ".")
         .with("header", header);
   }
 
   private static SortedMap<String, String> parse(
-      String text, Function<String, ServiceException> invalid) {
+      String text, Function<String, MusterException> invalid) {
     SortedMap<String, String> labels = new TreeMap<>();
     if (text.isEmpty()) {
       return labels;

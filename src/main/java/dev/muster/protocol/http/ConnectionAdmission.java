@@ -1,10 +1,10 @@
 package dev.muster.protocol.http;
 
-import dev.muster.memory.Account;
-import dev.muster.memory.ClientMemory;
-import dev.muster.memory.ClientMemory.Use;
-import dev.muster.memory.Heap;
 import dev.muster.service.watch.WaitingCalls;
+import dev.muster.store.memory.Account;
+import dev.muster.store.memory.ClientMemory;
+import dev.muster.store.memory.ClientMemory.Use;
+import dev.muster.store.memory.Heap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;

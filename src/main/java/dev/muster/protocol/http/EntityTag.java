@@ -1,8 +1,8 @@
 package dev.muster.protocol.http;
 
-import dev.muster.ledger.Precondition;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.replicated.Precondition;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
@@ -43,12 +43,12 @@ public final class EntityTag {
     String match = Headers.single(context, HttpHeaderNames.IF_MATCH);
     String noneMatch = Headers.single(context, HttpHeaderNames.IF_NONE_MATCH);
     if (match != null && noneMatch != null) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.INVALID_HEADER, "Send If-Match or If-None-Match, not both.");
     }
     if (noneMatch != null) {
       if (!noneMatch.trim().equals("*")) {
-        throw new ServiceException(
+        throw new MusterException(
             ErrorCode.INVALID_ETAG,
             "On a write, If-None-Match must be '*' (create only), not an entity tag.");
       }
@@ -62,7 +62,7 @@ public final class EntityTag {
       return new Precondition.Present();
     }
     if (tag.startsWith("W/")) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.INVALID_ETAG, "If-Match requires a strong entity tag, without the W/ prefix.");
     }
     return new Precondition.Modified(revision(tag));
@@ -95,7 +95,7 @@ public final class EntityTag {
         }
       }
     }
-    throw new ServiceException(
+    throw new MusterException(
         ErrorCode.INVALID_ETAG,
         "An entity tag must be a revision in double quotes, for example \"42\".");
   }

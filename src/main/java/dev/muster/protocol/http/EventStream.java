@@ -1,15 +1,15 @@
 package dev.muster.protocol.http;
 
-import dev.muster.core.Event;
+import dev.muster.error.MusterException;
 import dev.muster.service.Errors;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Workers;
 import dev.muster.service.watch.ChangeStream;
 import dev.muster.service.watch.StreamEvent;
 import dev.muster.service.watch.WaitingCalls;
-import dev.muster.subscriber.Subscription;
-import dev.muster.watch.Changes;
+import dev.muster.store.core.Event;
+import dev.muster.store.watch.Changes;
+import dev.muster.subscription.Subscription;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -89,7 +89,7 @@ public final class EventStream {
     WaitingCalls.Ticket taken;
     try {
       taken = source.enter();
-    } catch (ServiceException full) {
+    } catch (MusterException full) {
       fail(full);
       return;
     }
@@ -249,7 +249,7 @@ public final class EventStream {
     if (!over && !response.writeQueueFull()) { // Otherwise checked once the queue drains.
       try {
         source.call().reauthorize();
-      } catch (ServiceException refused) {
+      } catch (MusterException refused) {
         fail(refused);
       }
     }

@@ -2,8 +2,8 @@ package dev.muster.protocol.http;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.muster.memory.Heap;
 import dev.muster.service.RequestLimits;
+import dev.muster.store.memory.Heap;
 import org.jspecify.annotations.Nullable;
 
 /** Compressed bodies by the identity of their plain bytes, so a popular item is compressed once. */

@@ -1,8 +1,8 @@
 package dev.muster.protocol.http;
 
-import dev.muster.service.ErrorCode;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpMethod;
@@ -32,7 +32,7 @@ public final class Headers {
     }
     List<String> values = context.request().headers().getAll(name);
     if (values.size() > 1) {
-      throw new ServiceException(
+      throw new MusterException(
               ErrorCode.INVALID_HEADER, "The " + name + " header was sent more than once.")
           .with("header", name.toString());
     }
@@ -47,7 +47,7 @@ public final class Headers {
     }
     long revision = Numbers.whole(value);
     if (revision < 0) {
-      throw new ServiceException(
+      throw new MusterException(
               ErrorCode.INVALID_HEADER,
               "The " + name + " header must be a revision (a non-negative integer, digits only).")
           .with("header", name);
@@ -64,12 +64,12 @@ public final class Headers {
    * Like {@link #waitSeconds}, but rejects instead of capping, for clients that would misread an
    * early response.
    *
-   * @throws ServiceException {@link ErrorCode#WAIT_TOO_LONG}
+   * @throws MusterException {@link ErrorCode#WAIT_TOO_LONG}
    */
   public static int strictWaitSeconds(RoutingContext context) {
     long seconds = requestedSeconds(context);
     if (seconds > RequestLimits.WAIT_SECONDS_MAX) {
-      throw new ServiceException(
+      throw new MusterException(
               ErrorCode.WAIT_TOO_LONG,
               "The wait time must be at most "
                   + RequestLimits.WAIT_SECONDS_MAX
@@ -93,7 +93,7 @@ public final class Headers {
       if (parts[0].trim().equals("wait")) {
         long seconds = parts.length == 2 ? Numbers.whole(parts[1].trim().replace("\"", "")) : -1;
         if (seconds < 0) {
-          throw new ServiceException(
+          throw new MusterException(
                   ErrorCode.INVALID_HEADER,
                   "'Prefer: wait=' must be a whole number of seconds, at most "
                       + RequestLimits.WAIT_SECONDS_MAX
@@ -110,7 +110,7 @@ public final class Headers {
    * Rejects an Accept header that the framework cannot parse. It would fail during negotiation, and
    * again while sending that error.
    *
-   * @throws ServiceException {@link ErrorCode#INVALID_HEADER}
+   * @throws MusterException {@link ErrorCode#INVALID_HEADER}
    */
   static void checkAccept(HttpServerRequest request) {
     for (String accept : request.headers().getAll(HttpHeaderNames.ACCEPT)) {
@@ -123,7 +123,7 @@ public final class Headers {
         types.add(MediaType.WILDCARD_TYPE);
         MediaTypeHelper.sortByWeight(types);
       } catch (RuntimeException malformed) {
-        throw new ServiceException(
+        throw new MusterException(
                 ErrorCode.INVALID_HEADER,
                 "The Accept header must be a list of media types, for example"
                     + " 'application/json, text/plain;q=0.5'.")

@@ -2,8 +2,8 @@ package dev.muster.protocol.http;
 
 import dev.muster.access.Address;
 import dev.muster.access.Identity;
+import dev.muster.error.MusterException;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
@@ -48,10 +48,10 @@ public interface HttpProtocol {
   }
 
   /** Returns the error for a request that matches no route. */
-  default ServiceException unmatched(HttpServerRequest request) {
+  default MusterException unmatched(HttpServerRequest request) {
     return RequestChecks.notFound();
   }
 
   /** Encodes an error in the protocol's format. */
-  HttpResult reject(RoutingContext context, ServiceException error);
+  HttpResult reject(RoutingContext context, MusterException error);
 }

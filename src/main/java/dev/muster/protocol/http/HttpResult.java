@@ -1,9 +1,9 @@
 package dev.muster.protocol.http;
 
-import dev.muster.core.Bytes;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.watch.ChangeStream;
+import dev.muster.store.core.Bytes;
 import io.netty.buffer.Unpooled;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.buffer.Buffer;

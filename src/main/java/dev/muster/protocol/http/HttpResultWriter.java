@@ -1,7 +1,7 @@
 package dev.muster.protocol.http;
 
+import dev.muster.error.ErrorCode;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.Errors;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;

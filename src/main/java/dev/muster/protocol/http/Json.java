@@ -18,9 +18,9 @@ import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.LogicalType;
-import dev.muster.service.ErrorCode;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
@@ -75,18 +75,18 @@ public final class Json {
   /**
    * Reads a request's body.
    *
-   * @throws ServiceException if it is not JSON or does not fit the record
+   * @throws MusterException if it is not JSON or does not fit the record
    */
   public static <T> T decode(byte[] json, Class<T> type) {
     if (json.length == 0) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.INVALID_JSON, "The request body is empty. Send a JSON object.");
     }
     try {
       requireUtf8(json);
       T value = MAPPER.readValue(json, type);
       if (value == null) {
-        throw new ServiceException(
+        throw new MusterException(
             ErrorCode.INVALID_JSON, "The request body must be a JSON object, not null.");
       }
       return value;
@@ -98,13 +98,13 @@ public final class Json {
   /**
    * Decodes a subtree of a parsed body by the same rules.
    *
-   * @throws ServiceException if it does not fit the record
+   * @throws MusterException if it does not fit the record
    */
   public static <T> T decode(JsonNode part, Class<T> type) {
     try {
       T value = MAPPER.treeToValue(part, type);
       if (value == null) {
-        throw new ServiceException(
+        throw new MusterException(
             ErrorCode.INVALID_JSON, "The value must be a JSON object, not null.");
       }
       return value;
@@ -120,23 +120,23 @@ public final class Json {
       marked |= b == 0 || b == (byte) 0xFE || b == (byte) 0xFF;
     }
     if (marked) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.INVALID_JSON, "The request body must be UTF-8 JSON without a byte-order mark.");
     }
   }
 
   /** Converts a decoding failure to an error that names the field but no Java class. */
-  public static ServiceException problem(IOException error) {
+  public static MusterException problem(IOException error) {
     if (error instanceof SurrogateCheck.BrokenException broken) {
       String field = field(broken);
-      return new ServiceException(
+      return new MusterException(
               ErrorCode.INVALID_FIELD,
               "The field '" + field + "' is invalid: " + broken.getOriginalMessage() + ".")
           .with("field", field);
     }
     if (error instanceof UnrecognizedPropertyException unknown) {
       String field = field(unknown);
-      return new ServiceException(
+      return new MusterException(
               ErrorCode.UNKNOWN_FIELD,
               "Unknown field '"
                   + field
@@ -146,7 +146,7 @@ public final class Json {
           .with("field", field);
     }
     if (error instanceof StreamConstraintsException) {
-      return new ServiceException(
+      return new MusterException(
           ErrorCode.INVALID_JSON,
           "The request body exceeds a JSON limit: at most "
               + RequestLimits.JSON_DEPTH_MAX
@@ -158,7 +158,7 @@ public final class Json {
                 instanceof InputCoercionException)) { // a number that is too large
       String field = field(mapping);
       if (!field.isEmpty()) {
-        return new ServiceException(
+        return new MusterException(
                 ErrorCode.INVALID_FIELD,
                 "The field '" + field + "' must be " + needed(mapping) + ".")
             .with("field", field);
@@ -173,10 +173,9 @@ public final class Json {
                   + ", column "
                   + processing.getLocation().getColumnNr()
                   + ")";
-      return new ServiceException(ErrorCode.INVALID_JSON, firstLine(processing) + where);
+      return new MusterException(ErrorCode.INVALID_JSON, firstLine(processing) + where);
     }
-    return new ServiceException(
-        ErrorCode.INVALID_JSON, "The request body is not valid UTF-8 JSON.");
+    return new MusterException(ErrorCode.INVALID_JSON, "The request body is not valid UTF-8 JSON.");
   }
 
   /** Returns the field's path, such as {@code metadata.zone} or {@code tags[2]}. */

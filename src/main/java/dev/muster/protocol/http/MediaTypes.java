@@ -1,8 +1,8 @@
 package dev.muster.protocol.http;
 
 import dev.muster.config.item.Content;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import java.util.Arrays;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,7 @@ public final class MediaTypes {
   /** Rejects a form upload, whose envelope would be mistaken for the file. */
   public static void rejectMultipart(@Nullable String sent) {
     if (sent != null && withoutParameters(sent).equals("multipart/form-data")) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.UNSUPPORTED_MEDIA_TYPE,
           "Multipart forms are not supported. Send the file as the request body, for example with `curl --data-binary @FILE`.");
     }
@@ -40,7 +40,7 @@ public final class MediaTypes {
   /**
    * Returns the type as sent, or {@link #DEFAULT} if it is missing or curl's default.
    *
-   * @throws ServiceException {@link ErrorCode#UNSUPPORTED_MEDIA_TYPE}
+   * @throws MusterException {@link ErrorCode#UNSUPPORTED_MEDIA_TYPE}
    */
   public static String ofBody(@Nullable String sent) {
     String type = check(sent == null ? DEFAULT : sent);
@@ -50,12 +50,12 @@ public final class MediaTypes {
   /**
    * Validates a media type and returns it trimmed.
    *
-   * @throws ServiceException {@link ErrorCode#UNSUPPORTED_MEDIA_TYPE}
+   * @throws MusterException {@link ErrorCode#UNSUPPORTED_MEDIA_TYPE}
    */
   public static String check(String type) {
     String trimmed = type.trim();
     if (!Content.isType(trimmed)) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.UNSUPPORTED_MEDIA_TYPE, "Content-Type must be " + Content.TYPE_RULE + ".");
     }
     return trimmed;
@@ -65,7 +65,7 @@ public final class MediaTypes {
    * Requires one of the types, and UTF-8 if there is a charset.
    *
    * @param header the response header that lists the supported types, such as {@code Accept-Patch}
-   * @throws ServiceException {@link ErrorCode#UNSUPPORTED_MEDIA_TYPE}
+   * @throws MusterException {@link ErrorCode#UNSUPPORTED_MEDIA_TYPE}
    */
   public static void require(@Nullable String sent, String header, String... types) {
     if (sent == null || !isOneOf(sent, types)) {
@@ -80,8 +80,8 @@ public final class MediaTypes {
     }
   }
 
-  private static ServiceException unsupported(@Nullable String sent, String... types) {
-    return new ServiceException(
+  private static MusterException unsupported(@Nullable String sent, String... types) {
+    return new MusterException(
         ErrorCode.UNSUPPORTED_MEDIA_TYPE,
         (sent == null ? "Missing Content-Type" : "Unsupported Content-Type '" + sent + "'")
             + ". Send "

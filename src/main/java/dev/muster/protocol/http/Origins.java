@@ -1,7 +1,7 @@
 package dev.muster.protocol.http;
 
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -31,7 +31,7 @@ final class Origins {
   static void requireLocalHost(HttpServerRequest request) {
     String host = request.getHeader(HttpHeaderNames.HOST);
     if (host != null && !isOfThisMachine(host)) {
-      throw new ServiceException(
+      throw new MusterException(
               ErrorCode.FOREIGN_HOST,
               "Host '"
                   + host
@@ -54,7 +54,7 @@ final class Origins {
             ? originMatchesHost(context)
             : site.equals("same-origin") || site.equals("none");
     if (!own) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.FOREIGN_ORIGIN,
           "Cross-origin requests are not allowed. A proxy in front of Muster must preserve the"
               + " Host header, or send X-Forwarded-Host and be listed in "
@@ -70,7 +70,7 @@ final class Origins {
   static void requireDirect(HttpServerRequest request) {
     for (String header : PROXY_HEADERS) {
       if (request.headers().contains(header)) {
-        throw new ServiceException(
+        throw new MusterException(
                 ErrorCode.FOREIGN_HOST,
                 "This node has no authentication and rejects requests from a proxy."
                     + " Set muster.access.tokens-on-loopback=true to require tokens, or"

@@ -1,6 +1,6 @@
 package dev.muster.protocol.http;
 
-import dev.muster.service.ServiceException;
+import dev.muster.error.MusterException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -8,7 +8,7 @@ import java.util.Map;
 public final class ProblemDetails {
   private ProblemDetails() {}
 
-  public static HttpResult result(ServiceException error) {
+  public static HttpResult result(MusterException error) {
     HttpResult result =
         HttpResult.of(error.status()).withJson(HttpResult.PROBLEM_JSON, Json.encode(json(error)));
     for (Map.Entry<String, String> header : error.headers().entrySet()) {
@@ -17,7 +17,7 @@ public final class ProblemDetails {
     return result.withRevision(error.revision()).withEtag(error.version());
   }
 
-  public static Map<String, Object> json(ServiceException error) {
+  public static Map<String, Object> json(MusterException error) {
     Map<String, Object> body = new LinkedHashMap<>();
     body.put("type", "about:blank");
     body.put("title", error.code().title());

@@ -1,7 +1,7 @@
 package dev.muster.protocol.http;
 
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -62,7 +62,7 @@ public final class Query {
       int equals = pair.indexOf('=');
       String name = decode(equals < 0 ? pair : pair.substring(0, equals));
       if (!known.contains(name)) {
-        throw new ServiceException(
+        throw new MusterException(
                 ErrorCode.UNKNOWN_PARAMETER,
                 known.isEmpty()
                     ? "This resource accepts no query parameters."
@@ -72,7 +72,7 @@ public final class Query {
             .with("parameter", printable(name));
       }
       if (values.put(name, equals < 0 ? "" : decode(pair.substring(equals + 1))) != null) {
-        throw new ServiceException(
+        throw new MusterException(
                 ErrorCode.REPEATED_PARAMETER,
                 "The parameter '" + name + "' was sent more than once.")
             .with("parameter", name);
@@ -101,7 +101,7 @@ public final class Query {
   public static @Nullable String ifReadable(@Nullable String raw) {
     try {
       return raw == null || decode(raw).isEmpty() ? null : raw;
-    } catch (ServiceException malformed) {
+    } catch (MusterException malformed) {
       return null;
     }
   }
@@ -127,7 +127,7 @@ public final class Query {
     if (value.isEmpty() || value.equals("true")) {
       return true;
     }
-    throw ServiceException.invalidParameter(name, "must be true or false");
+    throw MusterException.invalidParameter(name, "must be true or false");
   }
 
   /** Parses an integer within inclusive bounds. */
@@ -138,8 +138,7 @@ public final class Query {
     }
     long number = Numbers.whole(value);
     if (number < min || number > max) {
-      throw ServiceException.invalidParameter(
-          name, "must be an integer from " + min + " to " + max);
+      throw MusterException.invalidParameter(name, "must be an integer from " + min + " to " + max);
     }
     return number;
   }
@@ -149,7 +148,7 @@ public final class Query {
     try {
       return OffsetDateTime.parse(text(name, "")).toInstant().toEpochMilli();
     } catch (DateTimeException | ArithmeticException malformed) {
-      throw ServiceException.invalidParameter(
+      throw MusterException.invalidParameter(
           name, "must be a timestamp with an offset, for example 2027-01-31T06:00:00Z");
     }
   }
@@ -195,8 +194,8 @@ public final class Query {
     }
   }
 
-  private static ServiceException malformed(String part) {
-    return new ServiceException(
+  private static MusterException malformed(String part) {
+    return new MusterException(
         ErrorCode.INVALID_PARAMETER,
         "The " + part + " must be percent-encoded UTF-8. Encode '%' as %25.");
   }

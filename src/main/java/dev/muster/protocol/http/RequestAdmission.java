@@ -1,7 +1,7 @@
 package dev.muster.protocol.http;
 
-import dev.muster.memory.Account;
-import dev.muster.service.ErrorCode;
+import dev.muster.error.ErrorCode;
+import dev.muster.store.memory.Account;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;

@@ -1,7 +1,7 @@
 package dev.muster.protocol.http;
 
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerOptions;
@@ -26,59 +26,59 @@ final class RequestChecks {
     String target = request.uri();
     boolean hasPath = target.startsWith("/") || target.contains("://");
     if (!hasPath || request.method() == HttpMethod.CONNECT) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.INVALID_TARGET, "The request target must be a path that starts with a slash.");
     }
   }
 
   /** Finds out why the router rejected a request as malformed. */
-  static ServiceException diagnose(HttpServerRequest request) {
+  static MusterException diagnose(HttpServerRequest request) {
     if (!request.headers().contains(HttpHeaderNames.HOST)) {
-      return new ServiceException(
+      return new MusterException(
               ErrorCode.INVALID_HEADER, "An HTTP/1.1 request must have a Host header.")
           .with("header", "Host");
     }
     try {
       RequestPath.parse(String.valueOf(request.path()));
-    } catch (ServiceException error) {
+    } catch (MusterException error) {
       return error;
     }
-    return new ServiceException(ErrorCode.BAD_REQUEST, "The request is malformed.");
+    return new MusterException(ErrorCode.BAD_REQUEST, "The request is malformed.");
   }
 
-  static ServiceException notFound() {
-    return new ServiceException(
+  static MusterException notFound() {
+    return new MusterException(
         ErrorCode.NOT_FOUND, "No such resource. See /q/openapi for the available routes.");
   }
 
-  private static ServiceException unreadable(String code) {
+  private static MusterException unreadable(String code) {
     HttpServerOptions limits = StrictRequests.limits();
     return switch (code) {
       case "UNAVAILABLE" -> BodyBudget.exhausted();
       case "URI_TOO_LONG" ->
-          new ServiceException(
+          new MusterException(
                   ErrorCode.URI_TOO_LONG,
                   "The request line is too long. Shorten the path or the query.")
               .with("max", limits.getMaxInitialLineLength());
       case "HEADERS_TOO_LARGE" ->
-          new ServiceException(
+          new MusterException(
                   ErrorCode.HEADERS_TOO_LARGE, "The request headers are too large in total.")
               .with("max", limits.getMaxHeaderSize());
       case "INVALID_CONTENT_LENGTH" ->
-          new ServiceException(
+          new MusterException(
               ErrorCode.INVALID_CONTENT_LENGTH,
               "Content-Length must be a non-negative integer and appear only once.");
       case "AMBIGUOUS_LENGTH" ->
-          new ServiceException(
+          new MusterException(
               ErrorCode.AMBIGUOUS_LENGTH,
               "Send either Content-Length or 'Transfer-Encoding: chunked', and only once."
                   + " HTTP/1.0 does not support chunked encoding.");
       case "INVALID_HEADER" ->
-          new ServiceException(
+          new MusterException(
                   ErrorCode.INVALID_HEADER, "A request must have exactly one Host header.")
               .with("header", "Host");
       default ->
-          new ServiceException(
+          new MusterException(
               ErrorCode.MALFORMED_REQUEST,
               "The request is not valid HTTP. Send a request line such as 'GET /path HTTP/1.1',"
                   + " headers as 'Name: value', and an empty line.");

@@ -2,12 +2,12 @@ package dev.muster.protocol.http;
 
 import dev.muster.access.Address;
 import dev.muster.access.Admittance;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.Errors;
 import dev.muster.service.Policy;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import io.quarkus.arc.All;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.vertx.http.runtime.filters.Filters;
@@ -78,14 +78,14 @@ public class RequestGate {
     }
     try {
       RequestChecks.checkFraming(request);
-    } catch (ServiceException error) {
+    } catch (MusterException error) {
       countAsRejected();
       HttpResultWriter.writeAndClose(context, encode(context, error));
       return;
     }
     try {
       route(context);
-    } catch (ServiceException error) {
+    } catch (MusterException error) {
       reject(context, error);
     }
   }
@@ -176,7 +176,7 @@ public class RequestGate {
 
   /** Adds an error body where the router would send only a status. */
   private void routingFailed(RoutingContext context) {
-    ServiceException error = context.response().headWritten() ? null : routingError(context);
+    MusterException error = context.response().headWritten() ? null : routingError(context);
     if (error == null) {
       context.next();
     } else {
@@ -184,18 +184,18 @@ public class RequestGate {
     }
   }
 
-  private @Nullable ServiceException routingError(RoutingContext context) {
+  private @Nullable MusterException routingError(RoutingContext context) {
     HttpServerRequest request = context.request();
     try {
       RequestChecks.checkTarget(request);
-    } catch (ServiceException error) {
+    } catch (MusterException error) {
       return error;
     }
     HttpProtocol protocol = protocolOf(context);
     return switch (context.statusCode()) {
       case 400 -> RequestChecks.diagnose(request);
       case 404, 405 -> protocol == null ? RequestChecks.notFound() : protocol.unmatched(request);
-      case 413 -> new ServiceException(ErrorCode.BODY_TOO_LARGE, "The request body is too large.");
+      case 413 -> new MusterException(ErrorCode.BODY_TOO_LARGE, "The request body is too large.");
       default -> null;
     };
   }
@@ -205,7 +205,7 @@ public class RequestGate {
     HttpResultWriter.write(context, encode(context, Errors.of(failure)));
   }
 
-  private HttpResult encode(RoutingContext context, ServiceException error) {
+  private HttpResult encode(RoutingContext context, MusterException error) {
     HttpProtocol protocol = protocolOf(context);
     return protocol == null ? ProblemDetails.result(error) : protocol.reject(context, error);
   }

@@ -1,7 +1,7 @@
 package dev.muster.protocol.http;
 
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -37,7 +37,7 @@ public record RequestPath(List<String> segments) {
   /**
    * Parses a raw path.
    *
-   * @throws ServiceException if it is malformed
+   * @throws MusterException if it is malformed
    */
   public static RequestPath parse(String raw) {
     List<String> segments = new ArrayList<>(8);
@@ -55,7 +55,7 @@ public record RequestPath(List<String> segments) {
 
   private static String segment(String raw, int start, int end) {
     if (start == end) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.EMPTY_SEGMENT,
           "the path has an empty segment: remove the double or trailing slash");
     }
@@ -63,7 +63,7 @@ public record RequestPath(List<String> segments) {
     for (int i = start; i < end; i++) {
       char c = raw.charAt(i);
       if (c == ';') {
-        throw new ServiceException(
+        throw new MusterException(
             ErrorCode.PATH_PARAMETERS,
             "the path has an unencoded ';'; in a name, percent-encode it");
       }
@@ -74,7 +74,7 @@ public record RequestPath(List<String> segments) {
     }
     String decoded = plain ? raw.substring(start, end) : decode(raw, start, end);
     if (decoded.equals(".") || decoded.equals("..")) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.DOT_SEGMENT, "'.' and '..' are not allowed in a path, however encoded");
     }
     return decoded;
@@ -86,7 +86,7 @@ public record RequestPath(List<String> segments) {
       char c = raw.charAt(i);
       if (c != '%') {
         if (c >= 0x80) { // sent without encoding: the request line was read as Latin-1
-          throw new ServiceException(
+          throw new MusterException(
               ErrorCode.INVALID_CHARACTER,
               "the path has a byte above 0x7F; percent-encode characters outside ASCII");
         }
@@ -96,13 +96,13 @@ public record RequestPath(List<String> segments) {
       int high = i + 2 < end ? Character.digit(raw.charAt(i + 1), 16) : -1;
       int low = i + 2 < end ? Character.digit(raw.charAt(i + 2), 16) : -1;
       if (high < 0 || low < 0) {
-        throw new ServiceException(
+        throw new MusterException(
             ErrorCode.INVALID_PERCENT_ENCODING,
             "the path has a '%' without two hexadecimal digits; encode a literal '%' as %25");
       }
       int value = high * 16 + low;
       if (value == '/') {
-        throw new ServiceException(
+        throw new MusterException(
             ErrorCode.ENCODED_SLASH,
             "the path has an encoded slash (%2F); use a plain '/' between segments");
       }
@@ -121,7 +121,7 @@ public record RequestPath(List<String> segments) {
               .decode(bytes.flip())
               .toString());
     } catch (CharacterCodingException e) {
-      throw new ServiceException(ErrorCode.INVALID_UTF8, "the decoded path is not valid UTF-8");
+      throw new MusterException(ErrorCode.INVALID_UTF8, "the decoded path is not valid UTF-8");
     }
   }
 
@@ -148,8 +148,8 @@ public record RequestPath(List<String> segments) {
     };
   }
 
-  private static ServiceException invalidCharacter(int character) {
-    return new ServiceException(
+  private static MusterException invalidCharacter(int character) {
+    return new MusterException(
         ErrorCode.INVALID_CHARACTER,
         "the path has the character U+%04X, which is not allowed".formatted(character));
   }

@@ -1,9 +1,9 @@
 package dev.muster.protocol.http;
 
-import dev.muster.ledger.UnavailableException;
-import dev.muster.memory.ClientMemory;
-import dev.muster.memory.Heap;
 import dev.muster.service.Errors;
+import dev.muster.store.memory.ClientMemory;
+import dev.muster.store.memory.Heap;
+import dev.muster.store.replicated.UnavailableException;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;

@@ -2,9 +2,9 @@ package dev.muster.protocol.http;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.muster.core.Bytes;
-import dev.muster.memory.Heap;
 import dev.muster.service.RequestLimits;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.memory.Heap;
 import jakarta.inject.Singleton;
 import java.lang.ref.WeakReference;
 import java.util.function.Supplier;

@@ -1,8 +1,8 @@
 package dev.muster.protocol.http;
 
 import dev.muster.access.Holder;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import io.quarkus.oidc.runtime.OidcAuthenticationMechanism;
 import io.quarkus.security.AuthenticationException;
 import io.quarkus.security.AuthenticationFailedException;
@@ -103,7 +103,7 @@ public class SingleSignOn {
   /** Redirects a browser to the provider or, when it returns from there, to the dashboard. */
   public Uni<Step> advance(RoutingContext context) {
     if (!enabled) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.NOT_FOUND,
           "Single sign-on is not configured on this node. See docs/access.md.");
     }
@@ -135,7 +135,7 @@ public class SingleSignOn {
 
   private static Step toProvider(ChallengeData challenge) {
     if (challenge.status != 302) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.INVALID_TOKEN,
           "The browser did not return the sign-on state cookie. Start the sign-on again.");
     }
@@ -169,26 +169,26 @@ public class SingleSignOn {
         .toList();
   }
 
-  private static ServiceException expired() {
-    return new ServiceException(
+  private static MusterException expired() {
+    return new MusterException(
         ErrorCode.INVALID_TOKEN, "Your single sign-on session has expired. Sign in again.");
   }
 
-  private static ServiceException error(Throwable failure) {
-    if (failure instanceof ServiceException error) {
+  private static MusterException error(Throwable failure) {
+    if (failure instanceof MusterException error) {
       return error;
     }
-    if (failure.getCause() instanceof ServiceException storeError) {
+    if (failure.getCause() instanceof MusterException storeError) {
       return storeError;
     }
     LOG.debug("Single sign-on failed", failure);
     if (!(failure instanceof AuthenticationException)) {
-      return new ServiceException(
+      return new MusterException(
               ErrorCode.UNAVAILABLE,
               "The identity provider is unreachable or returned an invalid response.")
           .header("Retry-After", "1");
     }
-    return new ServiceException(
+    return new MusterException(
         ErrorCode.INVALID_TOKEN, "Single sign-on failed. " + reason(failure));
   }
 

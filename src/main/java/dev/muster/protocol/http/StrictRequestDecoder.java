@@ -1,6 +1,6 @@
 package dev.muster.protocol.http;
 
-import dev.muster.service.ErrorCode;
+import dev.muster.error.ErrorCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.DefaultHttpRequest;

@@ -1,7 +1,7 @@
 package dev.muster.protocol.http;
 
-import dev.muster.memory.ClientMemory;
-import dev.muster.memory.Heap;
+import dev.muster.store.memory.ClientMemory;
+import dev.muster.store.memory.Heap;
 import io.netty.bootstrap.ChannelInitializerExtension;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;

@@ -1,8 +1,8 @@
 package dev.muster.protocol.http;
 
-import dev.muster.selector.AddressRange;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.format.selector.AddressRange;
 import io.netty.util.NetUtil;
 import io.vertx.core.MultiMap;
 import java.net.InetAddress;
@@ -108,7 +108,7 @@ public final class TrustedProxies {
     }
     String value = header.split(",", 2)[0].strip();
     if (!format.matcher(value).matches()) {
-      throw new ServiceException(
+      throw new MusterException(
               ErrorCode.INVALID_HEADER, "The " + name + " header must be " + expected + ".")
           .with("header", name);
     }

@@ -1,7 +1,7 @@
 package dev.muster.protocol.nacos;
 
-import dev.muster.memory.Heap;
 import dev.muster.service.RequestLimits;
+import dev.muster.store.memory.Heap;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -5,12 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.transfer.NacosItems;
-import dev.muster.core.Bytes;
-import dev.muster.core.Path;
-import dev.muster.ledger.Precondition;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.config.BatchPollService;
@@ -24,6 +21,9 @@ import dev.muster.service.config.PublishService;
 import dev.muster.service.config.Tracking;
 import dev.muster.service.namespace.DefaultNamespaces;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Path;
+import dev.muster.store.replicated.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -99,7 +99,7 @@ class ConfigOperations {
     ItemKey key = ConfigId.of(request).key();
     requireNoGrayRelease(options::text);
     if (!options.text("encryptedDataKey").isEmpty()) {
-      throw ServiceException.invalidParameter(
+      throw MusterException.invalidParameter(
           "encryptedDataKey",
           "is not supported. Remove the client's encryption plugin: Muster encrypts cipher- items itself");
     }
@@ -126,7 +126,7 @@ class ConfigOperations {
         .onFailure(NacosErrors.is(ErrorCode.ALREADY_EXISTS))
         .transform(
             exists ->
-                new ServiceException(
+                new MusterException(
                     ErrorCode.REVISION_CONFLICT,
                     "casMd5 does not match the current content. Read it again and retry."));
   }
@@ -201,8 +201,8 @@ class ConfigOperations {
     }
   }
 
-  private static ServiceException grayRelease(String parameter) {
-    return ServiceException.invalidParameter(
+  private static MusterException grayRelease(String parameter) {
+    return MusterException.invalidParameter(
         parameter, "is not supported. Use a Muster rollout instead");
   }
 
@@ -235,7 +235,7 @@ class ConfigOperations {
   private static ConfigText text(ItemKey key, ConfigView view) {
     String text = view.content().text();
     if (text == null) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.UNSUPPORTED_FORMAT,
           "Item '" + key.name() + "' is binary. Nacos clients can only read text.");
     }

@@ -5,16 +5,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.config.delivery.Watchlist;
-import dev.muster.core.Limits;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.protocol.nacos.ConfigOperations.ConfigText;
 import dev.muster.service.Action;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Workers;
+import dev.muster.store.core.Limits;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.net.URLEncoder;
@@ -97,7 +97,7 @@ class ConfigRoutes {
   private Uni<HttpResult> get(Exchange exchange, Function<ConfigText, Object> body) {
     for (String mode : List.of("export", "exportV2", "beta")) {
       if (exchange.has(mode)) {
-        throw ServiceException.invalidParameter(
+        throw MusterException.invalidParameter(
             mode, "belongs to the Nacos console, which is not supported");
       }
     }
@@ -154,7 +154,7 @@ class ConfigRoutes {
       return Duration.ZERO;
     }
     if (!header.matches("\\d{1,18}")) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.INVALID_HEADER, "Long-Pulling-Timeout must be a number of milliseconds.");
     }
     return Duration.ofMillis(
@@ -174,7 +174,7 @@ class ConfigRoutes {
       Limits.atMost("nacos.listeners", entries.size() + 1L, Watchlist.ITEMS_MAX, "items");
       String[] parts = entry.split(FIELD_SEPARATOR, 4);
       if (parts.length < 3) {
-        throw ServiceException.invalidParameter(
+        throw MusterException.invalidParameter(
             LISTENING, "must list dataId%02group%02md5[%02tenant]%01");
       }
       ObjectNode json =

@@ -4,13 +4,11 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.config.item.Content;
 import dev.muster.config.transfer.NacosItems;
-import dev.muster.core.Bytes;
-import dev.muster.core.Limits;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.config.ConfigService;
@@ -19,6 +17,8 @@ import dev.muster.service.config.ContentHashService;
 import dev.muster.service.config.Item;
 import dev.muster.service.config.ItemFilter;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Limits;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
@@ -51,7 +51,7 @@ class ConfigSearch {
   Uni<Versioned<Map<String, Object>>> search(Call call, Fields request, boolean wildcards) {
     for (String filter : List.of("config_tags", "configTags", "types", "configDetail")) {
       if (!request.text(filter).isEmpty()) {
-        throw ServiceException.invalidParameter(filter, "is not supported");
+        throw MusterException.invalidParameter(filter, "is not supported");
       }
     }
     Page page = Page.of(request);

@@ -1,17 +1,17 @@
 package dev.muster.protocol.nacos;
 
 import dev.muster.access.Identity;
-import dev.muster.memory.Account;
-import dev.muster.memory.ClientMemory;
-import dev.muster.memory.Heap;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Authenticator;
 import dev.muster.service.Call;
 import dev.muster.service.Caller;
 import dev.muster.service.Policy;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Workers;
 import dev.muster.service.discovery.ConnectionLeases;
-import dev.muster.subscriber.ClientIdentity;
+import dev.muster.store.memory.Account;
+import dev.muster.store.memory.ClientMemory;
+import dev.muster.store.memory.Heap;
+import dev.muster.subscription.ClientIdentity;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.UniEmitter;
 import io.vertx.core.Context;
@@ -254,7 +254,7 @@ final class Connection {
       } else if (closed || unreadyMillis > UNREADY_MILLIS_MAX || !lease.renew(this::call)) {
         reset();
       }
-    } catch (ServiceException revoked) {
+    } catch (MusterException revoked) {
       reset();
     }
   }

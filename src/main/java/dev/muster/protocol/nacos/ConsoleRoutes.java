@@ -1,12 +1,12 @@
 package dev.muster.protocol.nacos;
 
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
 import dev.muster.service.Cursor;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.cluster.NodeReadiness;
 import dev.muster.service.namespace.Namespace;
 import dev.muster.service.namespace.NamespaceService;
@@ -63,7 +63,7 @@ class ConsoleRoutes {
 
   private Uni<HttpResult> readiness(Exchange exchange, String ok) {
     if (!readiness.isReady()) {
-      throw new ServiceException(ErrorCode.UNAVAILABLE, "This node is not ready.");
+      throw new MusterException(ErrorCode.UNAVAILABLE, "This node is not ready.");
     }
     return exchange.constant(HttpApi.ok(exchange, ok));
   }
@@ -71,7 +71,7 @@ class ConsoleRoutes {
   private Uni<List<Map<String, Object>>> list(Exchange exchange) {
     for (String mode : List.of("show", "checkNamespaceIdExist")) {
       if (exchange.has(mode)) {
-        throw ServiceException.invalidParameter(mode, "is not supported");
+        throw MusterException.invalidParameter(mode, "is not supported");
       }
     }
     return namespaces

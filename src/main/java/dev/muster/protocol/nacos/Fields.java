@@ -6,10 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.config.transfer.NacosItems;
-import dev.muster.core.Limits;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Json;
 import dev.muster.protocol.http.adapter.Exchange;
-import dev.muster.service.ServiceException;
+import dev.muster.store.core.Limits;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
@@ -49,7 +49,7 @@ record Fields(JsonNode json, String defaultNamespace) {
   String text(String name, String otherwise) {
     JsonNode value = json.path(name);
     if (value.isContainerNode()) {
-      throw ServiceException.invalidParameter(name, "must not be an object or an array");
+      throw MusterException.invalidParameter(name, "must not be an object or an array");
     }
     return value.isNull() || value.asText().isEmpty() ? otherwise : value.asText();
   }
@@ -57,7 +57,7 @@ record Fields(JsonNode json, String defaultNamespace) {
   String required(String name) {
     String value = text(name);
     if (value.isEmpty()) {
-      throw ServiceException.invalidParameter(name, "is required");
+      throw MusterException.invalidParameter(name, "is required");
     }
     return value;
   }
@@ -67,7 +67,7 @@ record Fields(JsonNode json, String defaultNamespace) {
       case "" -> otherwise;
       case "true" -> true;
       case "false" -> false;
-      default -> throw ServiceException.invalidParameter(name, "must be true or false");
+      default -> throw MusterException.invalidParameter(name, "must be true or false");
     };
   }
 
@@ -79,7 +79,7 @@ record Fields(JsonNode json, String defaultNamespace) {
     try {
       return Integer.parseInt(required(name));
     } catch (NumberFormatException malformed) {
-      throw ServiceException.invalidParameter(name, "must be an integer");
+      throw MusterException.invalidParameter(name, "must be an integer");
     }
   }
 
@@ -97,7 +97,7 @@ record Fields(JsonNode json, String defaultNamespace) {
       for (String pair : text.split(",", -1)) {
         String[] parts = pair.split("=", 2);
         if (parts.length < 2) {
-          throw ServiceException.invalidParameter(name, "must be a JSON object");
+          throw MusterException.invalidParameter(name, "must be a JSON object");
         }
         object.put(parts[0], parts[1]);
       }
@@ -112,7 +112,7 @@ record Fields(JsonNode json, String defaultNamespace) {
             ? Json.decode(text(name).getBytes(UTF_8), JsonNode.class)
             : json.path(name);
     if (!array.isArray()) {
-      throw ServiceException.invalidParameter(name, "must be an array");
+      throw MusterException.invalidParameter(name, "must be an array");
     }
     Limits.atMost("nacos." + name, array.size(), sizeMax, "entries");
     return array.valueStream().map(entry -> new Fields(entry, defaultNamespace)).toList();

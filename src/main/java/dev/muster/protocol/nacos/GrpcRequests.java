@@ -7,12 +7,12 @@ import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.Presence;
 import dev.muster.discovery.Safeguards;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.nacos.ConfigOperations.ConfigText;
 import dev.muster.protocol.nacos.NamingOperations.InstanceQuery;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Errors;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.discovery.Overridable;
@@ -140,7 +140,7 @@ class GrpcRequests {
         .onFailure()
         .recoverWithUni(
             cause -> {
-              ServiceException error = Errors.of(cause);
+              MusterException error = Errors.of(cause);
               // Clients repeat a request only after this type. A registration is safe to repeat.
               boolean retry = route.action == Action.INSTANCE_PUT && error.status() == UNAVAILABLE;
               return call.about(Address.of("nacos"))
@@ -228,7 +228,7 @@ class GrpcRequests {
       case "registerInstance" -> true;
       case "deregisterInstance" -> false;
       default ->
-          throw ServiceException.invalidParameter(
+          throw MusterException.invalidParameter(
               "type", "must be registerInstance or deregisterInstance");
     };
   }
@@ -275,7 +275,7 @@ class GrpcRequests {
     return Payload.encode(type, body);
   }
 
-  private static Buffer failure(String type, String id, ServiceException error) {
+  private static Buffer failure(String type, String id, MusterException error) {
     return failure(type, id, NacosErrors.grpcCode(error), error.detail());
   }
 

@@ -1,13 +1,13 @@
 package dev.muster.protocol.nacos;
 
-import dev.muster.core.Bytes;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
+import dev.muster.store.core.Bytes;
 import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Map;
@@ -57,7 +57,7 @@ final class HttpApi {
         : HttpResult.of(200).withJson(data);
   }
 
-  static HttpResult error(RoutingContext context, int status, ServiceException error) {
+  static HttpResult error(RoutingContext context, int status, MusterException error) {
     return hasEnvelope(context)
         ? HttpResult.of(status)
             .withJson(Map.of("code", NacosErrors.envelopeCode(error), "message", error.detail()))

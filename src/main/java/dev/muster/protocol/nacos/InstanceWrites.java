@@ -1,14 +1,13 @@
 package dev.muster.protocol.nacos;
 
-import dev.muster.core.Limits;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.Instance;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.Presence;
 import dev.muster.discovery.Safeguards;
+import dev.muster.error.ErrorCode;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.Versioned;
 import dev.muster.service.discovery.InstanceUpdateService;
 import dev.muster.service.discovery.InstanceView;
@@ -16,6 +15,7 @@ import dev.muster.service.discovery.Overridable;
 import dev.muster.service.discovery.OverrideService;
 import dev.muster.service.discovery.RegistrationService;
 import dev.muster.service.namespace.DefaultNamespaces;
+import dev.muster.store.core.Limits;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;

@@ -4,12 +4,12 @@ import dev.muster.access.Address;
 import dev.muster.access.Admittance;
 import dev.muster.access.Identity;
 import dev.muster.access.Tokens;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.HttpAdapter;
 import dev.muster.service.Action;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.access.SignInService;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpMethod;
@@ -81,7 +81,7 @@ class NacosAdapter extends HttpAdapter {
   }
 
   @Override
-  protected HttpResult encode(RoutingContext context, ServiceException error) {
+  protected HttpResult encode(RoutingContext context, MusterException error) {
     // The Node.js client takes a 404 for success.
     boolean write = !List.of(HttpMethod.GET, HttpMethod.HEAD).contains(context.request().method());
     return HttpApi.error(

@@ -1,7 +1,7 @@
 package dev.muster.protocol.nacos;
 
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import java.util.function.Predicate;
 
 /** Maps errors to the codes that Nacos clients act on. */
@@ -12,7 +12,7 @@ final class NacosErrors {
   private NacosErrors() {}
 
   static Predicate<Throwable> is(ErrorCode code) {
-    return failure -> failure instanceof ServiceException error && error.code() == code;
+    return failure -> failure instanceof MusterException error && error.code() == code;
   }
 
   /** Also matches a missing namespace, which Nacos treats as an empty one. */
@@ -21,16 +21,16 @@ final class NacosErrors {
   }
 
   /** Returns the HTTP status. Clients log in again after a 403, but not after a 401. */
-  static int status(ServiceException error) {
+  static int status(MusterException error) {
     return error.status() == 401 ? FORBIDDEN : error.status();
   }
 
-  static int grpcCode(ServiceException error) {
+  static int grpcCode(MusterException error) {
     return error.code() == ErrorCode.UNKNOWN_ITEM ? CONFIG_NOT_FOUND : status(error);
   }
 
   /** Returns the {@code code} of a response of the v2 and v3 HTTP APIs. */
-  static int envelopeCode(ServiceException error) {
+  static int envelopeCode(MusterException error) {
     return switch (status(error)) {
       case FORBIDDEN -> 10_001;
       case 400, 413, 422 -> 20_002;

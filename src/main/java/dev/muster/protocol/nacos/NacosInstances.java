@@ -7,7 +7,7 @@ import dev.muster.discovery.ForeignNames;
 import dev.muster.discovery.Instance;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.Safeguards;
-import dev.muster.service.ServiceException;
+import dev.muster.error.MusterException;
 import dev.muster.service.discovery.InstanceView;
 import dev.muster.service.discovery.Overridable;
 import java.util.Map;
@@ -95,7 +95,7 @@ final class NacosInstances {
     return parseWeight(fields.text("weight", "1"))
         .orElseThrow(
             () ->
-                ServiceException.invalidParameter(
+                MusterException.invalidParameter(
                     "weight", "must be a number from 0 to " + DiscoveryLimits.WEIGHT_MAX))
         .toString();
   }
@@ -236,7 +236,7 @@ final class NacosInstances {
   private static String ip(Fields fields) {
     String ip = fields.required("ip");
     if (!IP_SYNTAX.matcher(ip).matches()) {
-      throw ServiceException.invalidParameter(
+      throw MusterException.invalidParameter(
           "ip", "must be at most 253 ASCII characters without spaces");
     }
     return ip.startsWith("[") && ip.endsWith("]") ? ip.substring(1, ip.length() - 1) : ip;

@@ -1,12 +1,12 @@
 package dev.muster.protocol.nacos;
 
-import dev.muster.core.LimitExceededException;
-import dev.muster.memory.Account;
-import dev.muster.memory.ClientMemory;
-import dev.muster.memory.Heap;
+import dev.muster.error.MusterException;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Workers;
+import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.memory.Account;
+import dev.muster.store.memory.ClientMemory;
+import dev.muster.store.memory.Heap;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.DeploymentOptions;
@@ -243,7 +243,7 @@ public class NacosServer {
         message -> {
           try {
             connection.receive(Payload.decode(message));
-          } catch (ServiceException | LimitExceededException malformed) {
+          } catch (MusterException | LimitExceededException malformed) {
             connection.reset();
           }
         });

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.discovery.Selection;
 import dev.muster.discovery.ServiceSettings;
-import dev.muster.service.ServiceException;
+import dev.muster.error.MusterException;
 import dev.muster.service.discovery.ServiceView;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ final class NacosServices {
   /** Replaces the metadata and the threshold, and keeps the settings that Nacos lacks. */
   static ServiceSettings define(ServiceSettings current, Fields request) {
     if (!request.object("selector").text("expression").isEmpty()) {
-      throw ServiceException.invalidParameter("selector", "is not supported");
+      throw MusterException.invalidParameter("selector", "is not supported");
     }
     SortedMap<String, String> metadata = request.object("metadata").toMap();
     metadata.put(
@@ -36,7 +36,7 @@ final class NacosServices {
         parseThreshold(request.text("protectThreshold", "0"))
             .orElseThrow(
                 () ->
-                    ServiceException.invalidParameter(
+                    MusterException.invalidParameter(
                         "protectThreshold", "must be a number from 0 to 1"))
             .toString());
     return new ServiceSettings(

@@ -5,17 +5,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
-import dev.muster.core.Limits;
 import dev.muster.discovery.Selection;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.ResponseCache;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.discovery.CatalogService;
 import dev.muster.service.discovery.ServiceView;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.Limits;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -142,7 +142,7 @@ class NamingOperations {
   /** Returns the number of services in a group, and a page of their names as {@code listField}. */
   Uni<Versioned<Map<String, Object>>> services(Call call, Fields request, String listField) {
     if (!request.object("selector").text("expression").isEmpty()) {
-      throw ServiceException.invalidParameter("selector", "is not supported");
+      throw MusterException.invalidParameter("selector", "is not supported");
     }
     String group = request.group();
     Page page = Page.of(request);

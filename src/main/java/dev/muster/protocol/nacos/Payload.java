@@ -6,10 +6,10 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
-import dev.muster.core.Limits;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Json;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
+import dev.muster.store.core.Limits;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ record Payload(String type, String clientIp, String accessToken, JsonNode body) 
           token,
           Json.decode(field(field(payload, BODY), VALUE).toByteArray(), JsonNode.class));
     } catch (IOException malformed) {
-      throw new ServiceException(ErrorCode.MALFORMED_BODY, "The message is not a Nacos payload.");
+      throw new MusterException(ErrorCode.MALFORMED_BODY, "The message is not a Nacos payload.");
     }
   }
 

@@ -2,12 +2,12 @@ package dev.muster.protocol.nacos;
 
 import dev.muster.discovery.Selection;
 import dev.muster.discovery.ServiceSettings;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.discovery.InstanceView;
 import dev.muster.service.discovery.ServiceKey;
@@ -74,7 +74,7 @@ class ServiceRoutes {
         .onFailure(NacosErrors.is(ErrorCode.REVISION_CONFLICT))
         .transform(
             exists ->
-                ServiceException.invalidParameter("serviceName", "names a service that exists"))
+                MusterException.invalidParameter("serviceName", "names a service that exists"))
         .replaceWith(HttpApi.ok(exchange, "ok"));
   }
 
@@ -99,7 +99,7 @@ class ServiceRoutes {
         .chain(
             size -> {
               if (size.get() > 0) {
-                throw ServiceException.invalidParameter(
+                throw MusterException.invalidParameter(
                     "serviceName", "names a service that has instances");
               }
               return settings.reset(exchange.call(), service.key(), null);
@@ -110,7 +110,7 @@ class ServiceRoutes {
   private Uni<HttpResult> catalog(Exchange exchange) {
     Fields fields = Fields.of(exchange);
     if (fields.flag("withInstances", false)) {
-      throw ServiceException.invalidParameter("withInstances", "is not supported");
+      throw MusterException.invalidParameter("withInstances", "is not supported");
     }
     Page page = Page.of(fields);
     String name = fields.text("serviceNameParam");
@@ -167,7 +167,7 @@ class ServiceRoutes {
 
   private static ServiceView requireExists(ServiceView service) {
     if (!NacosServices.exists(service)) {
-      throw ServiceException.invalidParameter("serviceName", "names no service");
+      throw MusterException.invalidParameter("serviceName", "names no service");
     }
     return service;
   }

@@ -2,19 +2,19 @@ package dev.muster.protocol.nacos;
 
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.muster.config.delivery.Watchlist;
-import dev.muster.core.Limits;
-import dev.muster.memory.Account;
-import dev.muster.memory.ClientMemory;
-import dev.muster.memory.Heap;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.nacos.NamingOperations.InstanceQuery;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.Errors;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.Limits;
+import dev.muster.store.memory.Account;
+import dev.muster.store.memory.ClientMemory;
+import dev.muster.store.memory.Heap;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.Cancellable;
@@ -104,7 +104,7 @@ final class Watches {
 
   private void reserve(long bytes) {
     if (!memory.tryAdd(bytes)) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.TOO_MANY_WATCHERS,
           "This node has no memory for more listeners and subscriptions. Give it more heap.");
     }

@@ -1,9 +1,9 @@
 package dev.muster.protocol.rest;
 
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.Errors;
-import dev.muster.service.ServiceException;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.WebApplicationException;
@@ -22,19 +22,18 @@ public class ExceptionMappers {
   @ServerExceptionMapper(priority = 1)
   public Response framework(WebApplicationException failure, RoutingContext context) {
     Response response = failure.getResponse();
-    ServiceException error =
+    MusterException error =
         switch (response.getStatus()) {
           case 404, 405 -> rest.unmatched(context.request());
           case 413 ->
-              new ServiceException(ErrorCode.BODY_TOO_LARGE, "The request body is too large.");
+              new MusterException(ErrorCode.BODY_TOO_LARGE, "The request body is too large.");
           case 415 ->
-              new ServiceException(
+              new MusterException(
                   ErrorCode.UNSUPPORTED_MEDIA_TYPE,
                   "This resource does not accept the request's Content-Type.");
           default ->
               response.getStatus() < 500
-                  ? new ServiceException(
-                          ErrorCode.BAD_REQUEST, String.valueOf(failure.getMessage()))
+                  ? new MusterException(ErrorCode.BAD_REQUEST, String.valueOf(failure.getMessage()))
                       .withStatus(response.getStatus())
                   : Errors.of(failure);
         };
@@ -46,7 +45,7 @@ public class ExceptionMappers {
     return respond(Errors.of(failure), context);
   }
 
-  private Response respond(ServiceException error, RoutingContext context) {
+  private Response respond(MusterException error, RoutingContext context) {
     HttpResult result = rest.reject(context, error);
     return Response.status(result.status()).entity(result).build();
   }

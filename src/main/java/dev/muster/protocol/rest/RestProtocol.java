@@ -3,6 +3,8 @@ package dev.muster.protocol.rest;
 import dev.muster.access.Address;
 import dev.muster.access.Identity;
 import dev.muster.config.transfer.TransferLimits;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Authenticator;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpCalls;
@@ -15,9 +17,7 @@ import dev.muster.protocol.http.RequestPath;
 import dev.muster.protocol.http.SingleSignOn;
 import dev.muster.protocol.rest.binding.Endpoints;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -93,11 +93,11 @@ public class RestProtocol implements HttpProtocol {
   }
 
   @Override
-  public ServiceException unmatched(HttpServerRequest request) {
+  public MusterException unmatched(HttpServerRequest request) {
     Set<String> allowed = endpoints.methodsAt(request.path());
     return allowed.isEmpty()
         ? HttpProtocol.super.unmatched(request)
-        : new ServiceException(
+        : new MusterException(
                 ErrorCode.METHOD_NOT_ALLOWED, "This resource does not support the request method.")
             .with("allowed", allowed)
             .header("Allow", String.join(", ", allowed));
@@ -105,7 +105,7 @@ public class RestProtocol implements HttpProtocol {
 
   /** Encodes the error as problem details, and audits it if no service saw the request. */
   @Override
-  public HttpResult reject(RoutingContext context, ServiceException error) {
+  public HttpResult reject(RoutingContext context, MusterException error) {
     Call call = HttpCalls.find(context);
     if (call != null && call.operation() == null) {
       String query = Query.ifReadable(context.request().query());

@@ -2,14 +2,14 @@ package dev.muster.protocol.spring;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.muster.core.Bytes;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.config.CipherService;
+import dev.muster.store.core.Bytes;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.net.URLDecoder;
@@ -70,7 +70,7 @@ class CipherEndpoints {
         .map(
             bytes -> {
               if (bytes.length == 0) {
-                throw new ServiceException(ErrorCode.INVALID_PARAMETER, "The body is empty.");
+                throw new MusterException(ErrorCode.INVALID_PARAMETER, "The body is empty.");
               }
               return new String(bytes, UTF_8);
             });
@@ -93,7 +93,7 @@ class CipherEndpoints {
     try {
       return URLDecoder.decode(form, UTF_8);
     } catch (IllegalArgumentException malformed) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.INVALID_PARAMETER,
           "The body is not URL-encoded. Send it with Content-Type: text/plain.");
     }

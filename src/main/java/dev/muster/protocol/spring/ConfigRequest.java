@@ -4,11 +4,11 @@ import dev.muster.config.effective.Client;
 import dev.muster.config.effective.ConfigServerRules;
 import dev.muster.config.effective.EffectiveLimits;
 import dev.muster.config.secret.TextCipher;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.adapter.Exchange;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.config.ItemKey;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -38,7 +38,7 @@ record ConfigRequest(String name, String profiles, @Nullable String label) {
     String view = exchange.path("view");
     int hyphen = view.lastIndexOf('-');
     if (hyphen < 0) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.NOT_FOUND, "The file name must include a profile, as in cart-default.yml.");
     }
     return new ConfigRequest(view.substring(0, hyphen), view.substring(hyphen + 1), label);
@@ -49,10 +49,10 @@ record ConfigRequest(String name, String profiles, @Nullable String label) {
     List<String> apps = split("application", name, APPS_MAX);
     List<String> requested = split("profile", profiles, EffectiveLimits.PROFILES_MAX);
     if (!requested.stream().allMatch(Client::isProfile)) {
-      throw ServiceException.invalidParameter("profile", "must be names of " + Client.PROFILE_RULE);
+      throw MusterException.invalidParameter("profile", "must be names of " + Client.PROFILE_RULE);
     }
     if (name.contains("*")) {
-      throw ServiceException.invalidParameter("application", "must not contain '*'");
+      throw MusterException.invalidParameter("application", "must not contain '*'");
     }
     String namespace = namespace(exchange.namespace(), config);
     apps.forEach(app -> new ItemKey(namespace, app).path()); // Validates the names.
@@ -100,14 +100,14 @@ record ConfigRequest(String name, String profiles, @Nullable String label) {
       return base;
     }
     if (label.contains(",")) {
-      throw ServiceException.invalidParameter(
+      throw MusterException.invalidParameter(
           "label", "must be a single label. Set spring.cloud.config.send-all-labels=false");
     }
     String namespace =
         (base.equals(config.namespace()) ? "" : base + "-") + label.replace('/', '-');
     if (!NamespaceNodes.isName(namespace)) {
       // Only a 404 makes the client try its next label.
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.UNKNOWN_NAMESPACE, "The label does not map to a valid namespace name.");
     }
     return namespace;
@@ -121,7 +121,7 @@ record ConfigRequest(String name, String profiles, @Nullable String label) {
             .distinct()
             .toList();
     if (names.isEmpty() || names.size() > max) {
-      throw ServiceException.invalidParameter(parameter, "must have 1 to " + max + " names");
+      throw MusterException.invalidParameter(parameter, "must have 1 to " + max + " names");
     }
     return names;
   }

@@ -5,7 +5,8 @@ import dev.muster.config.effective.Effective;
 import dev.muster.config.effective.SpringEnvironment;
 import dev.muster.config.item.Content;
 import dev.muster.config.secret.TextCipher;
-import dev.muster.core.Bytes;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.CachingRenderer;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.ResponseCache;
@@ -13,8 +14,6 @@ import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.HttpAdapter;
 import dev.muster.protocol.http.adapter.SpringBootErrors;
 import dev.muster.service.Action;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Workers;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.Renderer;
@@ -24,6 +23,7 @@ import dev.muster.service.config.effective.EffectiveService;
 import dev.muster.service.config.fallback.Fallback;
 import dev.muster.service.config.fallback.FallbackService;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.Bytes;
 import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
@@ -85,7 +85,7 @@ public class SpringAdapter extends HttpAdapter {
   }
 
   @Override
-  protected HttpResult encode(RoutingContext context, ServiceException error) {
+  protected HttpResult encode(RoutingContext context, MusterException error) {
     return SpringBootErrors.encode(context, error);
   }
 
@@ -210,7 +210,7 @@ public class SpringAdapter extends HttpAdapter {
     return read.apply(ReadOptions.LINEARIZABLE)
         .onFailure(
             failure ->
-                failure instanceof ServiceException error && error.code() == ErrorCode.UNAVAILABLE)
+                failure instanceof MusterException error && error.code() == ErrorCode.UNAVAILABLE)
         .recoverWithUni(() -> read.apply(ReadOptions.LOCAL));
   }
 
@@ -219,7 +219,7 @@ public class SpringAdapter extends HttpAdapter {
       case "true", "on", "yes", "1" -> true;
       case "false", "off", "no", "0" -> false;
       default ->
-          throw ServiceException.invalidParameter("resolvePlaceholders", "must be true or false");
+          throw MusterException.invalidParameter("resolvePlaceholders", "must be true or false");
     };
   }
 

@@ -1,8 +1,8 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.memory.Account;
-import dev.muster.memory.ClientMemory;
-import dev.muster.memory.Heap;
+import dev.muster.store.memory.Account;
+import dev.muster.store.memory.ClientMemory;
+import dev.muster.store.memory.Heap;
 import java.util.ArrayDeque;
 import java.util.Deque;
 

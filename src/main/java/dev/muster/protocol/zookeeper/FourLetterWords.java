@@ -1,11 +1,11 @@
 package dev.muster.protocol.zookeeper;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import dev.muster.codec.Version;
-import dev.muster.ledger.ClusterStatus;
 import dev.muster.service.znode.ZnodeCaller;
 import dev.muster.service.znode.ZnodeSession;
 import dev.muster.service.znode.ZnodeSnapshot;
+import dev.muster.store.codec.Version;
+import dev.muster.store.replicated.ClusterStatus;
 import io.micrometer.core.instrument.Timer;
 import java.lang.management.ManagementFactory;
 import java.util.LinkedHashMap;

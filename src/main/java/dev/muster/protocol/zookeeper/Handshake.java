@@ -1,8 +1,8 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.core.Bytes;
 import dev.muster.service.znode.ZnodeSession;
 import dev.muster.service.znode.ZnodeSessions;
+import dev.muster.store.core.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;

@@ -1,9 +1,9 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.core.Acl;
-import dev.muster.core.Life;
 import dev.muster.service.znode.KeeperCode;
 import dev.muster.service.znode.ZnodeStat;
+import dev.muster.store.core.Acl;
+import dev.muster.store.core.Life;
 import java.io.IOException;
 import java.util.List;
 import org.apache.jute.InputArchive;

@@ -1,6 +1,6 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.core.Bytes;
+import dev.muster.store.core.Bytes;
 import io.vertx.core.buffer.Buffer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.core.Bytes;
 import dev.muster.service.znode.KeeperCode;
 import dev.muster.service.znode.ZnodeException;
 import dev.muster.service.znode.ZnodeReader;
+import dev.muster.store.core.Bytes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.core.LimitExceededException;
 import dev.muster.service.Errors;
 import dev.muster.service.znode.ClientWatches;
 import dev.muster.service.znode.KeeperCode;
@@ -9,6 +8,7 @@ import dev.muster.service.znode.ZnodeException;
 import dev.muster.service.znode.ZnodeReader;
 import dev.muster.service.znode.ZnodeSession;
 import dev.muster.service.znode.ZnodeSnapshot;
+import dev.muster.store.core.LimitExceededException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;

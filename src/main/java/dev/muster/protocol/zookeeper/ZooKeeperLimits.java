@@ -1,6 +1,6 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.memory.Heap;
+import dev.muster.store.memory.Heap;
 
 /** The fixed limits of connections. {@link ZooKeeperSettings} has the configurable ones. */
 public final class ZooKeeperLimits {

@@ -2,11 +2,11 @@ package dev.muster.protocol.zookeeper;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import dev.muster.memory.ClientMemory.Use;
-import dev.muster.memory.Heap;
 import dev.muster.protocol.zookeeper.sasl.SaslAuthenticator;
 import dev.muster.service.znode.ZnodeService;
 import dev.muster.service.znode.ZnodeSession;
+import dev.muster.store.memory.ClientMemory.Use;
+import dev.muster.store.memory.Heap;
 import io.micrometer.core.instrument.Timer;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.DeploymentOptions;

@@ -1,6 +1,6 @@
 package dev.muster.protocol.zookeeper;
 
-import dev.muster.core.Limits;
+import dev.muster.store.core.Limits;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

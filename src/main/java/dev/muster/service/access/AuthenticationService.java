@@ -1,6 +1,5 @@
 package dev.muster.service.access;
 
-import dev.muster.access.AccessException;
 import dev.muster.access.Authority;
 import dev.muster.access.Holder;
 import dev.muster.access.Holders;
@@ -8,12 +7,12 @@ import dev.muster.access.Identity;
 import dev.muster.access.Rights;
 import dev.muster.access.SignIns;
 import dev.muster.access.Tokens;
-import dev.muster.ledger.Ledger;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Call;
 import dev.muster.service.Caller;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.Errors;
-import dev.muster.service.ServiceException;
+import dev.muster.store.replicated.ReplicatedStore;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,15 +23,15 @@ import java.util.List;
  */
 @Singleton
 public class AuthenticationService {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Tokens tokens;
   private final SignIns signIns;
   private final Holders holders;
   private final Authority authority;
 
   public AuthenticationService(
-      Ledger ledger, Tokens tokens, SignIns signIns, Holders holders, Authority authority) {
-    this.ledger = ledger;
+      ReplicatedStore store, Tokens tokens, SignIns signIns, Holders holders, Authority authority) {
+    this.store = store;
     this.tokens = tokens;
     this.signIns = signIns;
     this.holders = holders;
@@ -54,18 +53,18 @@ public class AuthenticationService {
    * @param seenRevision the newest revision that the caller has seen
    */
   public Identity bySecret(String secret, long seenRevision) {
-    boolean behind = ledger.local().revision() < seenRevision;
+    boolean behind = store.local().revision() < seenRevision;
     try {
       return SignIns.isSecret(secret)
           ? signIns.authenticate(secret)
           : tokens.authenticate(secret).identity();
-    } catch (AccessException invalid) {
+    } catch (MusterException invalid) {
       throw behind ? notReplicated(seenRevision) : Errors.of(invalid);
     }
   }
 
-  private static ServiceException notReplicated(long revision) {
-    return new ServiceException(
+  private static MusterException notReplicated(long revision) {
+    return new MusterException(
             ErrorCode.REVISION_NOT_REACHED,
             "This node cannot verify your credentials until it reaches revision "
                 + revision
@@ -78,7 +77,7 @@ public class AuthenticationService {
    * Caller#UNAUTHENTICATED} if no role is assigned to any of them.
    */
   public Identity byCertificate(List<Holder> names) {
-    List<String> roles = holders.roles(ledger.local(), names);
+    List<String> roles = holders.roles(store.local(), names);
     return roles.isEmpty()
         ? Caller.UNAUTHENTICATED
         : new Identity(Identity.Kind.CERTIFICATE, names.get(0).toString(), roles);
@@ -89,7 +88,7 @@ public class AuthenticationService {
    * groups.
    */
   public Identity bySingleSignOn(List<Holder> names) {
-    List<String> roles = holders.roles(ledger.local(), names);
+    List<String> roles = holders.roles(store.local(), names);
     return new Identity(
         Identity.Kind.SINGLE_SIGN_ON,
         names.get(0).toString(),
@@ -100,12 +99,12 @@ public class AuthenticationService {
   /** Adds the roles assigned to a holder, such as {@link Holder#ANY_ZOOKEEPER_CLIENT}. */
   public Identity withRolesOf(Identity who, Holder holder) {
     List<String> roles = new ArrayList<>(who.roles());
-    roles.addAll(holders.roles(ledger.local(), List.of(holder)));
+    roles.addAll(holders.roles(store.local(), List.of(holder)));
     return new Identity(who.kind(), who.name(), roles);
   }
 
   /** Returns an identity's current grants. */
   public Rights rights(Identity who) {
-    return authority.rights(ledger.local(), who);
+    return authority.rights(store.local(), who);
   }
 }

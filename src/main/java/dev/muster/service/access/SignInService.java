@@ -4,11 +4,11 @@ import dev.muster.access.Holder;
 import dev.muster.access.Identity;
 import dev.muster.access.SignIns;
 import dev.muster.audit.Act;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Caller;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.access.AccessService.CallerInfo;
 import io.smallrye.mutiny.Uni;
@@ -100,7 +100,7 @@ public class SignInService {
         .submit(
             () -> {
               if (who.kind() != Identity.Kind.USER) {
-                throw new ServiceException(
+                throw new MusterException(
                     ErrorCode.NO_PASSWORD,
                     "You must be signed in with a username and password to change your password.");
               }

@@ -5,13 +5,13 @@ import dev.muster.access.Tokens;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.secret.Secrets;
-import dev.muster.core.Node;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Workers;
 import dev.muster.service.config.ItemKey;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.nio.charset.StandardCharsets;
@@ -33,12 +33,12 @@ public class SigningKeyService {
   private static final int KEYS_MAX = 16;
   private static final int FINGERPRINT_BYTES = 16;
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Secrets secrets;
   private final Tokens tokens;
 
-  SigningKeyService(Ledger ledger, Secrets secrets, Tokens tokens) {
-    this.ledger = ledger;
+  SigningKeyService(ReplicatedStore store, Secrets secrets, Tokens tokens) {
+    this.store = store;
     this.secrets = secrets;
     this.tokens = tokens;
   }
@@ -66,7 +66,7 @@ public class SigningKeyService {
                   .map(SigningKeyService::tokenName)
                   .orElseThrow(
                       () ->
-                          new ServiceException(
+                          new MusterException(
                               ErrorCode.INVALID_TOKEN,
                               "The signature matches no key in the secret '" + keys.name() + "'."));
           return () -> tokens.assume(token).identity();
@@ -74,7 +74,7 @@ public class SigningKeyService {
   }
 
   private String read(ItemKey keys) {
-    State state = ledger.local();
+    State state = store.local();
     Node item = Configs.find(state, keys.namespace(), keys.name());
     return item == null || !Content.of(item).isSealed()
         ? ""

@@ -1,10 +1,10 @@
 package dev.muster.service.access;
 
 import dev.muster.access.SsoSessions;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.Errors;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Workers;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
@@ -45,7 +45,7 @@ public class SsoSessionService {
         // A cookie from a cluster that was since rebuilt must not lock its browser out.
         .onFailure(
             failure ->
-                failure instanceof ServiceException error
+                failure instanceof MusterException error
                     && error.code() == ErrorCode.REVISION_NOT_REACHED)
         .recoverWithUni(
             () -> queries.state(call, new ReadOptions(true, 0, List.of(), Duration.ZERO)))

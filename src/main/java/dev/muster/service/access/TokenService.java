@@ -4,7 +4,6 @@ import static dev.muster.service.access.AccessService.ACCESS;
 
 import dev.muster.access.Token;
 import dev.muster.access.Tokens;
-import dev.muster.core.State;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
@@ -12,6 +11,7 @@ import dev.muster.service.Deleted;
 import dev.muster.service.Versioned;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.State;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Instant;

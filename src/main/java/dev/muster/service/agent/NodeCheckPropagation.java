@@ -1,19 +1,19 @@
 package dev.muster.service.agent;
 
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
-import dev.muster.core.State;
 import dev.muster.discovery.AgentOptions;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.InstanceStatus;
-import dev.muster.duty.Duty;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.Ledger;
 import dev.muster.service.discovery.ServiceView;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.LeaderTask;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -34,33 +34,33 @@ import java.util.stream.Stream;
  * <p>A request does this for its own node. The leader does it for expiries and probe results, and
  * removes the checks of services that are gone.
  */
-public final class NodeCheckPropagation implements Duty {
+public final class NodeCheckPropagation implements LeaderTask {
   private static final String STAMP = "node-records";
   private static final int COMPONENTS_MAX = 16;
   private static final long SWEEP_INTERVAL_MILLIS = 60_000;
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
 
   /** By namespace, a revision at which every instance was up to date. */
   private final Map<String, Long> settled = new HashMap<>();
 
   private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
-  private Tenure tenure = new Tenure(0);
+  private LeaderTerm leaderTerm = new LeaderTerm(0);
   private long sweptMillis;
 
-  public NodeCheckPropagation(Ledger ledger) {
-    this.ledger = ledger;
+  public NodeCheckPropagation(ReplicatedStore store) {
+    this.store = store;
   }
 
   /** Updates the instances on one node. The leader finishes whatever this leaves undone. */
-  public static CompletableFuture<?> update(Ledger ledger, String namespace, String node) {
-    State state = ledger.local();
-    return submit(ledger, state, List.of(), updates(state, namespace, InstanceIds.prefix(node), 0));
+  public static CompletableFuture<?> update(ReplicatedStore store, String namespace, String node) {
+    State state = store.local();
+    return submit(store, state, List.of(), updates(state, namespace, InstanceIds.prefix(node), 0));
   }
 
   @Override
-  public void begin(Tenure newTenure) {
-    tenure = newTenure;
+  public void begin(LeaderTerm newTenure) {
+    leaderTerm = newTenure;
     sweptMillis = 0;
     settled.clear();
   }
@@ -70,7 +70,7 @@ public final class NodeCheckPropagation implements Duty {
 
   @Override
   public void tick(long tenureMillis) {
-    State state = ledger.local();
+    State state = store.local();
     Node all = state.tree().find(InstanceKey.SERVICES);
     if (all == null || !inFlight.isDone()) {
       return;
@@ -95,7 +95,7 @@ public final class NodeCheckPropagation implements Duty {
               }
               for (List<Change> batch :
                   List.of(changes, sweep ? orphans(state, namespace) : List.<Change>of())) {
-                writes.add(submit(ledger, state, List.of(tenure.fence()), batch));
+                writes.add(submit(store, state, List.of(leaderTerm.fence()), batch));
               }
             });
     inFlight = CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new));
@@ -213,7 +213,7 @@ public final class NodeCheckPropagation implements Duty {
 
   /** Applies the changes unless one of their nodes has changed since the state. */
   private static CompletableFuture<?> submit(
-      Ledger ledger, State state, List<Guard> fence, List<Change> changes) {
+      ReplicatedStore store, State state, List<Guard> fence, List<Change> changes) {
     if (changes.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
@@ -222,6 +222,6 @@ public final class NodeCheckPropagation implements Duty {
       Node node = Objects.requireNonNull(state.tree().find(change.path()));
       guards.add(new Guard.Modified(change.path(), node.stat().modifiedRevision()));
     }
-    return ledger.submit(new Command.Transact(guards, changes));
+    return store.submit(new Command.Transact(guards, changes));
   }
 }

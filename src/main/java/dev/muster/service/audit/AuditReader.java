@@ -6,9 +6,9 @@ import dev.muster.audit.Filter;
 import dev.muster.audit.Found;
 import dev.muster.audit.Place;
 import dev.muster.audit.Wish;
+import dev.muster.error.MusterException;
 import dev.muster.service.Call;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -43,7 +43,7 @@ public final class AuditReader {
   public CompletionStage<List<String>> next() {
     try {
       call.reauthorize();
-    } catch (ServiceException denied) {
+    } catch (MusterException denied) {
       return CompletableFuture.failedStage(denied);
     }
     String node = nodes.element();

@@ -7,14 +7,14 @@ import dev.muster.audit.AuditTrail;
 import dev.muster.audit.Filter;
 import dev.muster.audit.Place;
 import dev.muster.audit.Verdict;
-import dev.muster.core.State;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.State;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -92,7 +92,7 @@ public class AuditService {
             () -> {
               Set<String> all = journals.nodes();
               if (node != null && !all.contains(node)) {
-                throw ServiceException.invalidParameter("node", "must be one of " + all);
+                throw MusterException.invalidParameter("node", "must be one of " + all);
               }
               var reader =
                   new AuditReader(call, journals, filter, node == null ? all : Set.of(node));

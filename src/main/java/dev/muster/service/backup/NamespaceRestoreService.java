@@ -12,23 +12,23 @@ import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.SecretException;
 import dev.muster.config.secret.Secrets;
 import dev.muster.config.transfer.Bundle;
-import dev.muster.core.Node;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Precondition;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.ConcurrencyLimit;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.NamespaceChecks;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.config.Outcomes;
 import dev.muster.service.config.transfer.Transfer;
 import dev.muster.service.config.transfer.TransferOptions;
 import dev.muster.service.config.transfer.TransferService;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.io.ByteArrayInputStream;
@@ -49,14 +49,14 @@ import java.util.stream.Stream;
 public class NamespaceRestoreService {
   private final ConcurrencyLimit limit =
       new ConcurrencyLimit(1, ErrorCode.TOO_MANY_TRANSFERS, "namespace restore");
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Namespaces namespaces;
   private final Secrets secrets;
   private final TransferService transfers;
 
   NamespaceRestoreService(
-      Ledger ledger, Namespaces namespaces, Secrets secrets, TransferService transfers) {
-    this.ledger = ledger;
+      ReplicatedStore store, Namespaces namespaces, Secrets secrets, TransferService transfers) {
+    this.store = store;
     this.namespaces = namespaces;
     this.secrets = secrets;
     this.transfers = transfers;
@@ -85,18 +85,18 @@ public class NamespaceRestoreService {
       return BackupFormat.read(new ByteArrayInputStream(bytes))
           .extract(part.namespace(), part.prefix());
     } catch (IOException e) {
-      throw new ServiceException(ErrorCode.INVALID_ARCHIVE, String.valueOf(e.getMessage()));
+      throw new MusterException(ErrorCode.INVALID_ARCHIVE, String.valueOf(e.getMessage()));
     }
   }
 
   private Versioned<Transfer> run(
       Call call, Backup.Part part, Backup backup, TransferOptions options) {
     String namespace = part.namespace();
-    State state = ledger.fresh().join();
+    State state = store.linearizable().join();
     long version = version(state, namespace);
     List<SettingsRestore.Step> steps =
         part.prefix().isEmpty()
-            ? new SettingsRestore(ledger, namespace).plan(state, backup.state(), options.mode())
+            ? new SettingsRestore(store, namespace).plan(state, backup.state(), options.mode())
             : List.of();
     boolean missing = !NamespaceNodes.exists(state, namespace);
     List<String> notes = new ArrayList<>();
@@ -121,7 +121,7 @@ public class NamespaceRestoreService {
       return result;
     }
     steps.forEach(step -> step.write().run());
-    return Versioned.at(ledger.local().revision(), result.get()).largeIf(true);
+    return Versioned.at(store.local().revision(), result.get()).largeIf(true);
   }
 
   private static long version(State state, String namespace) {

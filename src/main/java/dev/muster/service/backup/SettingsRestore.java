@@ -3,17 +3,17 @@ package dev.muster.service.backup;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.schema.Schemas.Schema;
 import dev.muster.config.transfer.Plan;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Node;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Precondition;
-import dev.muster.namespace.NamespaceNodes;
 import dev.muster.service.Errors;
 import dev.muster.service.config.Outcomes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -25,13 +25,13 @@ final class SettingsRestore {
   /** A change. Its write blocks, and throws if it is rejected. */
   record Step(String description, Runnable write) {}
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Schemas schemas;
   private final String namespace;
 
-  SettingsRestore(Ledger ledger, String namespace) {
-    this.ledger = ledger;
-    this.schemas = new Schemas(ledger);
+  SettingsRestore(ReplicatedStore store, String namespace) {
+    this.store = store;
+    this.schemas = new Schemas(store);
     this.namespace = namespace;
   }
 
@@ -91,7 +91,7 @@ final class SettingsRestore {
     List<Guard> guards =
         now == null ? List.of() : List.of(new Guard.Modified(path, now.stat().modifiedRevision()));
     var write = new Command.Transact(guards, List.of(new Change.SetAttributes(path, settings)));
-    if (ledger.submit(write).join() instanceof Reply.Refused refused) {
+    if (store.submit(write).join() instanceof Reply.Refused refused) {
       throw Errors.of(refused);
     }
   }

@@ -2,17 +2,17 @@ package dev.muster.service.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.muster.access.Address;
-import dev.muster.core.Feature;
-import dev.muster.core.State;
-import dev.muster.ledger.ClusterNodes;
-import dev.muster.ledger.Disk;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.NodeFigures;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ClusterNodes;
+import dev.muster.store.replicated.Disk;
+import dev.muster.store.replicated.NodeFigures;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.lang.management.ManagementFactory;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public class ClusterService {
   static final Address CLUSTER = Address.of("cluster");
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final BlockingQueries queries;
   private final Digests digests;
   private final ClusterNodes nodes;
@@ -38,12 +38,12 @@ public class ClusterService {
   private final String version;
 
   ClusterService(
-      Ledger ledger,
+      ReplicatedStore store,
       BlockingQueries queries,
       Digests digests,
       ClusterNodes nodes,
       @ConfigProperty(name = "quarkus.application.version") String version) {
-    this.ledger = ledger;
+    this.store = store;
     this.queries = queries;
     this.digests = digests;
     this.nodes = nodes;
@@ -158,13 +158,13 @@ public class ClusterService {
                   .byNode()
                   .forEach((name, node) -> all.add(describe(name, node, found.lag(node))));
               return Versioned.at(
-                  ledger.local().revision(), new ClusterNodeList(all, found.silent()));
+                  store.local().revision(), new ClusterNodeList(all, found.silent()));
             });
   }
 
   private ClusterStatus statusAt(State state) {
-    var raft = ledger.status();
-    Disk disk = ledger.disk();
+    var raft = store.status();
+    Disk disk = store.disk();
     List<ClusterMember> members = new ArrayList<>();
     for (var member : raft.members()) {
       String role = member.role().name().toLowerCase(Locale.ROOT);
@@ -195,7 +195,7 @@ public class ClusterService {
         state.sessions().size(),
         state.tree().root().subtreeBytes(),
         state.settings().dataBudgetBytes(),
-        ledger.capacityBytes(),
+        store.capacityBytes(),
         disk == null ? null : disk.bytes(),
         disk == null ? null : disk.freeBytes(),
         raft.quorum(),
@@ -210,7 +210,7 @@ public class ClusterService {
     return Versioned.at(
         state.revision(),
         new ClusterDigest(
-            ledger.status().node(), state.applied(), state.revision(), chain, digest.sha256()));
+            store.status().node(), state.applied(), state.revision(), chain, digest.sha256()));
   }
 
   private static ClusterNode describe(String name, NodeFigures node, @Nullable Long lag) {

@@ -4,14 +4,14 @@ import dev.muster.access.AccessLimits;
 import dev.muster.access.ClusterSettings;
 import dev.muster.access.Rate;
 import dev.muster.audit.Act;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Precondition;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.EnumMap;
@@ -29,12 +29,12 @@ public class ClusterSettingsService {
   private static final String RATE_MAX = "" + AccessLimits.REQUESTS_PER_SECOND_MAX;
 
   private final ClusterSettings settings;
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final BlockingQueries queries;
 
-  ClusterSettingsService(ClusterSettings settings, Ledger ledger, BlockingQueries queries) {
+  ClusterSettingsService(ClusterSettings settings, ReplicatedStore store, BlockingQueries queries) {
     this.settings = settings;
-    this.ledger = ledger;
+    this.store = store;
     this.queries = queries;
   }
 
@@ -71,7 +71,7 @@ public class ClusterSettingsService {
     return call.perform(Action.SETTINGS_PUT, ClusterService.CLUSTER)
         .submit(
             () -> settings.put(update, precondition, act(call, update)),
-            revision -> describe(ledger.local()));
+            revision -> describe(store.local()));
   }
 
   private static Act act(Call call, ClusterSettings.Wish update) {

@@ -1,8 +1,8 @@
 package dev.muster.service.cluster;
 
-import dev.muster.codec.SnapshotCodec;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
+import dev.muster.store.codec.SnapshotCodec;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.inject.Singleton;
 import java.util.HexFormat;
@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 @Singleton
 public class Digests {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Executor executor = Infrastructure.getDefaultWorkerPool();
   private @Nullable Digest newest;
   private @Nullable CompletableFuture<Digest> next;
   private CompletableFuture<?> running = CompletableFuture.completedFuture(null);
 
-  Digests(Ledger ledger) {
-    this.ledger = ledger;
+  Digests(ReplicatedStore store) {
+    this.store = store;
   }
 
   /** A state and the hexadecimal SHA-256 of its snapshot encoding. */
@@ -32,7 +32,7 @@ public class Digests {
   /** Returns the digest of the current state or a later one. */
   public synchronized CompletableFuture<Digest> newest() {
     Digest known = newest;
-    if (known != null && known.state() == ledger.local()) {
+    if (known != null && known.state() == store.local()) {
       return CompletableFuture.completedFuture(known);
     }
     CompletableFuture<Digest> waiting = next;
@@ -48,7 +48,7 @@ public class Digests {
     State state;
     synchronized (this) {
       next = null; // Later callers may need a newer state.
-      state = ledger.local();
+      state = store.local();
       Digest known = newest;
       if (known != null && known.state() == state) {
         return known;

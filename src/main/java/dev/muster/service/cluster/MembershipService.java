@@ -1,11 +1,11 @@
 package dev.muster.service.cluster;
 
 import dev.muster.access.Address;
-import dev.muster.ledger.ClusterMembership;
-import dev.muster.ledger.ClusterMembership.Role;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
+import dev.muster.store.replicated.ClusterMembership;
+import dev.muster.store.replicated.ClusterMembership.Role;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.Locale;

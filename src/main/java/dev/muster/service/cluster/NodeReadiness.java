@@ -1,18 +1,18 @@
 package dev.muster.service.cluster;
 
-import dev.muster.ledger.Ledger;
+import dev.muster.store.replicated.ReplicatedStore;
 import jakarta.inject.Singleton;
 
 /** Tells other products' health endpoints whether this node is in touch with the cluster. */
 @Singleton
 public class NodeReadiness {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
 
-  NodeReadiness(Ledger ledger) {
-    this.ledger = ledger;
+  NodeReadiness(ReplicatedStore store) {
+    this.store = store;
   }
 
   public boolean isReady() {
-    return ledger.status().ready();
+    return store.status().ready();
   }
 }

@@ -1,11 +1,11 @@
 package dev.muster.service.cluster;
 
 import dev.muster.access.Address;
-import dev.muster.ledger.ClusterStatus;
-import dev.muster.ledger.Ledger;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
+import dev.muster.store.replicated.ClusterStatus;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.HashMap;
@@ -18,10 +18,10 @@ import java.util.Objects;
  */
 @Singleton
 public class PeerService {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
 
-  PeerService(Ledger ledger) {
-    this.ledger = ledger;
+  PeerService(ReplicatedStore store) {
+    this.store = store;
   }
 
   /**
@@ -38,7 +38,7 @@ public class PeerService {
    */
   public Uni<Versioned<Voters>> voters(Call call, String localAddress) {
     return call.perform(Action.BROWSE, Address.ALL)
-        .run(() -> Uni.createFrom().item(Versioned.of(voters(ledger.status(), localAddress))));
+        .run(() -> Uni.createFrom().item(Versioned.of(voters(store.status(), localAddress))));
   }
 
   private static Voters voters(ClusterStatus status, String localAddress) {

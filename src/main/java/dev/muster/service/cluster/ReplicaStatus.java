@@ -1,7 +1,7 @@
 package dev.muster.service.cluster;
 
-import dev.muster.ledger.ClusterStatus;
-import dev.muster.ledger.Ledger;
+import dev.muster.store.replicated.ClusterStatus;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.runtime.Startup;
 import io.vertx.core.Vertx;
 import jakarta.inject.Inject;
@@ -15,18 +15,18 @@ import java.util.function.LongSupplier;
 public class ReplicaStatus {
   private static final long SAMPLE_MILLIS = 100;
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final LongSupplier clockNanos;
   private volatile long ledNanos;
 
   @Inject
-  ReplicaStatus(Ledger ledger, Vertx vertx) {
-    this(ledger, System::nanoTime);
+  ReplicaStatus(ReplicatedStore store, Vertx vertx) {
+    this(store, System::nanoTime);
     vertx.setPeriodic(SAMPLE_MILLIS, timer -> contact());
   }
 
-  public ReplicaStatus(Ledger ledger, LongSupplier clockNanos) {
-    this.ledger = ledger;
+  public ReplicaStatus(ReplicatedStore store, LongSupplier clockNanos) {
+    this.store = store;
     this.clockNanos = clockNanos;
     this.ledNanos = clockNanos.getAsLong();
   }
@@ -39,7 +39,7 @@ public class ReplicaStatus {
   public record LeaderContact(boolean known, Duration lost) {}
 
   public final LeaderContact contact() {
-    ClusterStatus status = ledger.status();
+    ClusterStatus status = store.status();
     boolean known =
         status.members().stream()
             .anyMatch(member -> member.name().equals(status.leader()) && member.reachable());
@@ -52,6 +52,6 @@ public class ReplicaStatus {
 
   /** Returns whether the cluster was restored from a backup after a revision. */
   public boolean wasRestoredAfter(long revision) {
-    return revision < ledger.local().restoredRevision();
+    return revision < store.local().restoredRevision();
   }
 }

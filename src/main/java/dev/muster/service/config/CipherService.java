@@ -1,11 +1,11 @@
 package dev.muster.service.config;
 
 import dev.muster.config.secret.TextCipher;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.ServiceOperation;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
@@ -54,11 +54,11 @@ public class CipherService {
     Supplier<Versioned<String>> result =
         () -> {
           if (!cipher.hasKey()) {
-            throw new ServiceException(
+            throw new MusterException(
                 ErrorCode.NOT_FOUND,
                 "No key is configured. Set muster.spring.encrypt.key or a key store.");
           }
-          return Versioned.of(work.get().orElseThrow(() -> new ServiceException(code, detail)));
+          return Versioned.of(work.get().orElseThrow(() -> new MusterException(code, detail)));
         };
     return operation.run(() -> Workers.run(true, result)).map(Versioned::get);
   }

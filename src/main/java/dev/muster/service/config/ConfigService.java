@@ -8,9 +8,8 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.rollout.Rollouts;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.Property;
@@ -19,9 +18,7 @@ import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.NamespaceChecks;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.config.Renderer.CacheKey;
@@ -30,8 +27,11 @@ import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
-import dev.muster.subscriber.Followed;
-import dev.muster.subscriber.Subscription;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.subscription.Followed;
+import dev.muster.subscription.Subscription;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -173,9 +173,9 @@ public class ConfigService {
                 release == null
                     ? "has no retained release " + which
                     : "was deleted by release " + release.number();
-            throw new ServiceException(
+            throw new MusterException(
                     ErrorCode.UNKNOWN_RELEASE, "Item '" + key.name() + "' " + reason + ".")
-                .at(state);
+                .at(state.revision());
           }
           if (release.held().isSealed()) {
             call.require(Verb.REVEAL, key.address());
@@ -277,7 +277,7 @@ public class ConfigService {
         state -> {
           Node item = find(state, key);
           if (item == null) {
-            throw key.notFound().at(state);
+            throw key.notFound().at(state.revision());
           }
           Property found =
               findProperty(
@@ -303,11 +303,11 @@ public class ConfigService {
       State state, String item, Content content, String name, int line) {
     Format format = content.format(item);
     if (!format.isStructured()) {
-      throw new ServiceException(
+      throw new MusterException(
               ErrorCode.UNSUPPORTED_FORMAT,
               "Item '" + item + "' is " + content.type() + ", which has no properties.")
           .with("format", format.contentType())
-          .at(state);
+          .at(state.revision());
     }
     try {
       return content
@@ -316,14 +316,14 @@ public class ConfigService {
           .flatMap(document -> SingleProperty.get(document, name))
           .orElseThrow(
               () ->
-                  new ServiceException(
+                  new MusterException(
                           ErrorCode.UNKNOWN_PROPERTY,
                           "Item '" + item + "' has no property '" + name + "'.")
-                      .at(state));
+                      .at(state.revision()));
     } catch (FormatException e) {
-      throw new ServiceException(ErrorCode.UNSUPPORTED_FORMAT, String.valueOf(e.getMessage()))
+      throw new MusterException(ErrorCode.UNSUPPORTED_FORMAT, String.valueOf(e.getMessage()))
           .with("problems", e.problems())
-          .at(state);
+          .at(state.revision());
     }
   }
 

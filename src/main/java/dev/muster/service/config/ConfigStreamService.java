@@ -6,10 +6,6 @@ import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.CanaryFeed;
 import dev.muster.config.rollout.Rollouts;
-import dev.muster.core.Event;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.ledger.Ledger;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -21,8 +17,12 @@ import dev.muster.service.watch.ChangeStream;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StreamEvent;
 import dev.muster.service.watch.WatchPoint;
-import dev.muster.subscriber.Followed;
-import dev.muster.subscriber.Kind;
+import dev.muster.store.core.Event;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.subscription.Followed;
+import dev.muster.subscription.Kind;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.function.Predicate;
@@ -33,12 +33,12 @@ import org.jspecify.annotations.Nullable;
  */
 @Singleton
 public class ConfigStreamService {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final BlockingQueries queries;
   private final DeliveryTracker tracker;
 
-  ConfigStreamService(Ledger ledger, BlockingQueries queries, DeliveryTracker tracker) {
-    this.ledger = ledger;
+  ConfigStreamService(ReplicatedStore store, BlockingQueries queries, DeliveryTracker tracker) {
+    this.store = store;
     this.queries = queries;
     this.tracker = tracker;
   }
@@ -92,7 +92,7 @@ public class ConfigStreamService {
         .through(
             feed ->
                 recipient.isIdentified()
-                    ? new CanaryFeed(ledger, feed, namespace, watched, recipient, options.after)
+                    ? new CanaryFeed(store, feed, namespace, watched, recipient, options.after)
                     : feed)
         .trackedBy(tracker.subscribe(call, Kind.STREAM, options.view, target))
         .open(
@@ -116,7 +116,7 @@ public class ConfigStreamService {
   private Object put(Call call, String namespace, String name, Event event, StreamOptions options) {
     Node node = event.node();
     Node published =
-        Rollouts.isAt(event.path()) ? Configs.find(ledger.local(), namespace, name) : null;
+        Rollouts.isAt(event.path()) ? Configs.find(store.local(), namespace, name) : null;
     if (options.withContent && !ItemMetadata.isSecret(node.attributes())) {
       tracker.delivered(call, namespace, name, 0, node.stat().modifiedRevision());
     }

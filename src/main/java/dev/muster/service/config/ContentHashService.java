@@ -9,15 +9,15 @@ import dev.muster.access.Verb;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.rollout.Rollouts;
-import dev.muster.core.Node;
-import dev.muster.core.State;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.security.MessageDigest;
@@ -80,11 +80,11 @@ public class ContentHashService {
 
   private Map<ItemKey, ContentHash> hashReadable(Call call, State state, List<ItemKey> keys) {
     Map<ItemKey, ContentHash> hashes = new HashMap<>();
-    ServiceException denial = null;
+    MusterException denial = null;
     for (ItemKey key : keys) {
       try {
         hashes.put(key, hashItem(call, state, key));
-      } catch (ServiceException error) {
+      } catch (MusterException error) {
         if (error.code() != ErrorCode.NOT_ALLOWED) {
           throw error;
         }

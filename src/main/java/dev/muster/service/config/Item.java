@@ -2,8 +2,8 @@ package dev.muster.service.config;
 
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.ItemMetadata;
-import dev.muster.core.Node;
 import dev.muster.service.Payload;
+import dev.muster.store.core.Node;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -2,11 +2,11 @@ package dev.muster.service.config;
 
 import dev.muster.access.Address;
 import dev.muster.config.item.Configs;
-import dev.muster.core.Path;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Addresses;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.NamespaceChecks;
-import dev.muster.service.ServiceException;
+import dev.muster.store.core.Path;
 
 /** Names a configuration item. */
 public record ItemKey(String namespace, String name) {
@@ -23,8 +23,8 @@ public record ItemKey(String namespace, String name) {
     return Addresses.item(namespace, name);
   }
 
-  public ServiceException notFound() {
-    return new ServiceException(
+  public MusterException notFound() {
+    return new MusterException(
         ErrorCode.UNKNOWN_ITEM,
         "Item '" + name + "' does not exist in namespace '" + namespace + "'.");
   }

@@ -1,9 +1,9 @@
 package dev.muster.service.config;
 
 import dev.muster.config.Outcome;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Deleted;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import java.util.Locale;
 
@@ -41,14 +41,14 @@ public final class Outcomes {
     return outcome;
   }
 
-  public static ServiceException error(Outcome.Refused refused) {
-    ServiceException problem = new ServiceException(code(refused.reason()), refused.detail());
+  public static MusterException error(Outcome.Refused refused) {
+    MusterException problem = new MusterException(code(refused.reason()), refused.detail());
     refused.facts().forEach(problem::with);
     return refused.actual() < 0 ? problem : problem.with("actual", refused.actual());
   }
 
   /** Returns the error for one item of several. */
-  public static ServiceException error(Outcome.Refused refused, String item) {
+  public static MusterException error(Outcome.Refused refused, String item) {
     return error(
             new Outcome.Refused(
                 refused.reason(),

@@ -11,18 +11,18 @@ import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.secret.TextCipher;
-import dev.muster.core.Bytes;
-import dev.muster.core.Node;
-import dev.muster.core.State;
 import dev.muster.format.Format;
 import dev.muster.format.Problem;
-import dev.muster.ledger.Ledger;
-import dev.muster.memory.Heap;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Deleted;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.memory.Heap;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -42,13 +42,13 @@ public class PublishWarnings {
   private static final Content EMPTY = new Content(Format.YAML.contentType(), Bytes.EMPTY);
 
   private final EffectiveConfigs configs;
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final TextCipher cipher;
   private final Semaphore running = new Semaphore(Heap.PUBLISH_CHECKS, true);
 
-  PublishWarnings(EffectiveConfigs configs, Ledger ledger, TextCipher cipher) {
+  PublishWarnings(EffectiveConfigs configs, ReplicatedStore store, TextCipher cipher) {
     this.configs = configs;
-    this.ledger = ledger;
+    this.store = store;
     this.cipher = cipher;
   }
 
@@ -86,7 +86,7 @@ public class PublishWarnings {
 
   private <T> Uni<T> withWarnings(
       Call call, ItemKey key, Function<@Nullable List<String>, T> result) {
-    State state = ledger.local();
+    State state = store.local();
     Set<String> items = Set.of(key.name());
     PublishCheck check = check(call, state, key.namespace(), items);
     boolean needed = check.isNeeded();

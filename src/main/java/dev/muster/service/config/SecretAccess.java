@@ -4,8 +4,8 @@ import dev.muster.access.Verb;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.secret.Secrets;
-import dev.muster.core.State;
 import dev.muster.service.Call;
+import dev.muster.store.core.State;
 import jakarta.inject.Singleton;
 
 /** Decrypts secret items for callers that have the reveal permission. */

@@ -8,11 +8,6 @@ import dev.muster.coordination.sync.Claims;
 import dev.muster.coordination.sync.Released;
 import dev.muster.coordination.sync.Standing;
 import dev.muster.coordination.sync.SyncKey;
-import dev.muster.core.Event;
-import dev.muster.core.Limits;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.UnavailableException;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
@@ -23,8 +18,13 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.Wait;
 import dev.muster.service.watch.WaitingCalls;
 import dev.muster.service.watch.WatchPoint;
-import dev.muster.session.SessionId;
-import dev.muster.watch.Changes;
+import dev.muster.store.core.Event;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.UnavailableException;
+import dev.muster.store.session.SessionId;
+import dev.muster.store.watch.Changes;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -47,15 +47,19 @@ public class ClaimService {
   private final Places places;
   private final BlockingQueries queries;
   private final WaitingCalls waiting;
-  private final Ledger ledger;
+  private final ReplicatedStore store;
 
   ClaimService(
-      Claims claims, Places places, BlockingQueries queries, WaitingCalls waiting, Ledger ledger) {
+      Claims claims,
+      Places places,
+      BlockingQueries queries,
+      WaitingCalls waiting,
+      ReplicatedStore store) {
     this.claims = claims;
     this.places = places;
     this.queries = queries;
     this.waiting = waiting;
-    this.ledger = ledger;
+    this.store = store;
   }
 
   /**
@@ -183,7 +187,7 @@ public class ClaimService {
           .flatMap(now -> waits && !now.isHeld() ? waitInQueue(now) : Uni.createFrom().item(now))
           .onTermination()
           .invoke(release)
-          .map(now -> Versioned.at(ledger.local().revision(), now));
+          .map(now -> Versioned.at(store.local().revision(), now));
     }
 
     private Uni<Standing> waitInQueue(Standing queued) {

@@ -2,8 +2,6 @@ package dev.muster.service.coordination;
 
 import dev.muster.coordination.Place;
 import dev.muster.coordination.recipe.Counters;
-import dev.muster.core.Node;
-import dev.muster.ledger.Precondition;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
@@ -12,6 +10,8 @@ import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
+import dev.muster.store.core.Node;
+import dev.muster.store.replicated.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.muster.service.coordination;
 
-import dev.muster.session.SessionId;
+import dev.muster.store.session.SessionId;
 
 /** The session that a call acts for, and the secret that proves it may. */
 public record Participant(long session, String secret) {

@@ -2,10 +2,6 @@ package dev.muster.service.coordination;
 
 import dev.muster.access.Address;
 import dev.muster.coordination.Place;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -19,8 +15,12 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.Wait;
 import dev.muster.service.watch.WatchPoint;
-import dev.muster.session.Sessions;
-import dev.muster.watch.Changes;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.session.Sessions;
+import dev.muster.store.watch.Changes;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -39,12 +39,12 @@ import org.jspecify.annotations.Nullable;
 class Places {
   private final BlockingQueries queries;
   private final Sessions sessions;
-  private final Ledger ledger;
+  private final ReplicatedStore store;
 
-  Places(BlockingQueries queries, Sessions sessions, Ledger ledger) {
+  Places(BlockingQueries queries, Sessions sessions, ReplicatedStore store) {
     this.queries = queries;
     this.sessions = sessions;
-    this.ledger = ledger;
+    this.store = store;
   }
 
   static Address address(Place place) {
@@ -105,7 +105,7 @@ class Places {
   }
 
   Uni<State> fresh() {
-    return Workers.resumeHere(Uni.createFrom().completionStage(ledger::fresh));
+    return Workers.resumeHere(Uni.createFrom().completionStage(store::linearizable));
   }
 
   /**

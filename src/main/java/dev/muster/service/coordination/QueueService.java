@@ -1,13 +1,10 @@
 package dev.muster.service.coordination;
 
-import dev.muster.coordination.CoordinationException;
 import dev.muster.coordination.Place;
 import dev.muster.coordination.recipe.ItemQueue;
 import dev.muster.coordination.recipe.Queues;
-import dev.muster.core.Bytes;
-import dev.muster.core.Node;
-import dev.muster.core.State;
-import dev.muster.ledger.Turns;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
@@ -20,8 +17,12 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.Wait;
 import dev.muster.service.watch.WatchPoint;
-import dev.muster.session.SessionId;
-import dev.muster.watch.Changes;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.Turns;
+import dev.muster.store.session.SessionId;
+import dev.muster.store.watch.Changes;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -196,8 +197,7 @@ public class QueueService {
   }
 
   private static boolean isEmpty(Throwable error) {
-    return error instanceof CoordinationException rejected
-        && rejected.reason() == CoordinationException.Reason.QUEUE_EMPTY;
+    return error instanceof MusterException rejected && rejected.code() == ErrorCode.QUEUE_EMPTY;
   }
 
   private static Versioned<ItemTaken> taken(Queues.Taken taken) {

@@ -3,9 +3,9 @@ package dev.muster.service.coordination;
 import dev.muster.coordination.sync.Contender;
 import dev.muster.coordination.sync.Kind;
 import dev.muster.coordination.sync.SyncKey;
-import dev.muster.core.Event;
 import dev.muster.service.watch.StreamEvent;
-import dev.muster.session.SessionId;
+import dev.muster.store.core.Event;
+import dev.muster.store.session.SessionId;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

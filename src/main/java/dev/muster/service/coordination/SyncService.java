@@ -6,15 +6,13 @@ import dev.muster.coordination.sync.Kind;
 import dev.muster.coordination.sync.SyncKey;
 import dev.muster.coordination.sync.SyncSettings;
 import dev.muster.coordination.sync.Synchronizer;
-import dev.muster.core.Node;
-import dev.muster.core.State;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Seconds;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.coordination.SyncViews.Election;
 import dev.muster.service.coordination.SyncViews.Lock;
@@ -27,6 +25,8 @@ import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -170,7 +170,7 @@ public class SyncService {
     NamespaceChecks.requireExists(state, key.namespace());
     Synchronizer sync = Synchronizer.of(state, key);
     if (!sync.isDefined()) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.UNKNOWN_SEMAPHORE,
           "The " + key + " does not exist. Create it by setting its number of permits.");
     }

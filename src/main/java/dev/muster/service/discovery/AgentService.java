@@ -6,7 +6,6 @@ import dev.muster.discovery.Discovery;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.LeaseReports;
 import dev.muster.discovery.Registration;
-import dev.muster.ledger.Ledger;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -20,6 +19,7 @@ import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.WatchPoint;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -31,13 +31,14 @@ import org.jspecify.annotations.Nullable;
 /** Serves protocols whose clients address instances by host and id, without naming the service. */
 @Singleton
 public class AgentService {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final LeaseReports reports;
   private final Discovery discovery;
   private final BlockingQueries queries;
 
-  AgentService(Ledger ledger, Discovery discovery, LeaseReports reports, BlockingQueries queries) {
-    this.ledger = ledger;
+  AgentService(
+      ReplicatedStore store, Discovery discovery, LeaseReports reports, BlockingQueries queries) {
+    this.store = store;
     this.reports = reports;
     this.discovery = discovery;
     this.queries = queries;
@@ -68,7 +69,7 @@ public class AgentService {
 
   /** Returns the service names on this node that differ from the text at most in case. */
   public List<String> spellings(String namespace, String text) {
-    return ServiceView.ignoringCase(ledger.local(), namespace, text).stream()
+    return ServiceView.ignoringCase(store.local(), namespace, text).stream()
         .map(ServiceView::name)
         .toList();
   }
@@ -153,7 +154,7 @@ public class AgentService {
   public Uni<Void> applyNodeChecks(String namespace, String node) {
     return Workers.resumeHere(
             Uni.createFrom()
-                .completionStage(() -> NodeCheckPropagation.update(ledger, namespace, node)))
+                .completionStage(() -> NodeCheckPropagation.update(store, namespace, node)))
         .replaceWithVoid();
   }
 

@@ -1,20 +1,15 @@
 package dev.muster.service.discovery;
 
 import dev.muster.access.Address;
-import dev.muster.core.Bytes;
-import dev.muster.core.Event;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.Selection;
 import dev.muster.discovery.ServiceSettings;
-import dev.muster.ledger.Ledger;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.NamespaceChecks;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ChangeStream;
@@ -23,10 +18,15 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.StreamEvent;
 import dev.muster.service.watch.WatchPoint;
-import dev.muster.subscriber.Kind;
-import dev.muster.subscriber.Subscribers;
-import dev.muster.subscriber.Subscription;
-import dev.muster.watch.Scope;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Event;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.watch.Scope;
+import dev.muster.subscription.Kind;
+import dev.muster.subscription.Subscribers;
+import dev.muster.subscription.Subscription;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.Collections;
@@ -40,12 +40,12 @@ import org.jspecify.annotations.Nullable;
  */
 @Singleton
 public class CatalogService {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final BlockingQueries queries;
   private final Subscribers subscribers;
 
-  CatalogService(Ledger ledger, BlockingQueries queries, Subscribers subscribers) {
-    this.ledger = ledger;
+  CatalogService(ReplicatedStore store, BlockingQueries queries, Subscribers subscribers) {
+    this.store = store;
     this.queries = queries;
     this.subscribers = subscribers;
   }
@@ -69,7 +69,7 @@ public class CatalogService {
     Address address;
     if (namespace == null) {
       if (service != null) {
-        throw ServiceException.invalidParameter("service", "requires 'namespace'");
+        throw MusterException.invalidParameter("service", "requires 'namespace'");
       }
       path = InstanceKey.SERVICES;
       address = Addresses.NAMESPACES;
@@ -191,8 +191,8 @@ public class CatalogService {
         .run(() -> queries.poll(call, options, WatchPoint.node(path), query));
   }
 
-  static ServiceException unknownInstance(InstanceKey key) {
-    return new ServiceException(
+  static MusterException unknownInstance(InstanceKey key) {
+    return new MusterException(
         ErrorCode.UNKNOWN_INSTANCE,
         "Service '" + key.service() + "' has no instance '" + key.id() + "'.");
   }
@@ -221,7 +221,7 @@ public class CatalogService {
       return new StreamEvent("deleted", Map.of("id", id, "revision", event.revision()));
     }
     // The current rules may be newer than the event. If so, a "service" event follows.
-    var settings = ServiceSettings.of(ledger.local().tree().find(event.path().parent()));
+    var settings = ServiceSettings.of(store.local().tree().find(event.path().parent()));
     return new StreamEvent(
         event.type() == Event.Type.CREATED ? "created" : "changed",
         render.apply(InstanceView.ofEvent(id, event.node(), settings)));

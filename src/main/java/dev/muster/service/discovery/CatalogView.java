@@ -1,9 +1,9 @@
 package dev.muster.service.discovery;
 
-import dev.muster.core.Node;
-import dev.muster.core.State;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
 import org.jspecify.annotations.Nullable;
 
 /** An immutable part of the catalog. It decodes lazily, so adapters can cache their encodings. */

@@ -1,22 +1,22 @@
 package dev.muster.service.discovery;
 
 import dev.muster.access.Verb;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.State;
 import dev.muster.discovery.InstanceEdits;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.Presence;
-import dev.muster.ledger.Ledger;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
 import dev.muster.service.session.KeepAlive;
 import dev.muster.service.watch.WaitingCalls;
-import dev.muster.session.Sessions;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.session.Sessions;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.Collection;
@@ -32,14 +32,14 @@ import org.jspecify.annotations.Nullable;
 /** Binds the instances that a client registers over one connection to one session. */
 @Singleton
 public class ConnectionLeases {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final OverrideService overrides;
   private final Sessions sessions;
   private final WaitingCalls waiting;
 
   ConnectionLeases(
-      Ledger ledger, OverrideService overrides, Sessions sessions, WaitingCalls waiting) {
-    this.ledger = ledger;
+      ReplicatedStore store, OverrideService overrides, Sessions sessions, WaitingCalls waiting) {
+    this.store = store;
     this.overrides = overrides;
     this.sessions = sessions;
     this.waiting = waiting;
@@ -87,7 +87,7 @@ public class ConnectionLeases {
                 lastWrite = write.exceptionally(failure -> null);
                 return write.thenApply(done -> instances.size());
               },
-              count -> Versioned.at(ledger.local().revision(), count));
+              count -> Versioned.at(store.local().revision(), count));
     }
 
     /**
@@ -121,7 +121,7 @@ public class ConnectionLeases {
     }
 
     private boolean isIntact(Call call) {
-      State state = ledger.local();
+      State state = store.local();
       return registered.entrySet().stream()
           .allMatch(
               entry -> {
@@ -145,7 +145,7 @@ public class ConnectionLeases {
                 session =
                     new OpenSession(
                         presence,
-                        new KeepAlive(ledger, sessions, waiting, call, opened.id(), ttlMillis));
+                        new KeepAlive(store, sessions, waiting, call, opened.id(), ttlMillis));
                 return presence;
               });
     }
@@ -160,7 +160,7 @@ public class ConnectionLeases {
       return forAll(
               instances.entrySet(),
               entry ->
-                  InstanceEdits.takeOver(ledger, entry.getKey(), presence.session(), owner)
+                  InstanceEdits.takeOver(store, entry.getKey(), presence.session(), owner)
                       .thenCompose(
                           moved -> overrides.store(entry.getKey(), entry.getValue(), presence))
                       .thenRun(() -> keys.add(entry.getKey())))
@@ -175,12 +175,12 @@ public class ConnectionLeases {
   }
 
   private CompletableFuture<Void> removeIfOwned(InstanceKey key, long session) {
-    Node node = ledger.local().tree().find(key.path());
+    Node node = store.local().tree().find(key.path());
     if (node == null || !node.stat().life().equals(new Life.Ephemeral(session))) {
       return CompletableFuture.completedFuture(null);
     }
     // If the guard fails, the instance has been removed or taken over, and nothing is left to do.
-    return ledger
+    return store
         .submit(
             new Command.Transact(
                 List.of(new Guard.Created(key.path(), node.stat().createdRevision())),

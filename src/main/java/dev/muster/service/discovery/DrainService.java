@@ -1,11 +1,9 @@
 package dev.muster.service.discovery;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.muster.core.State;
 import dev.muster.discovery.Draining;
 import dev.muster.discovery.Draining.Drain;
 import dev.muster.discovery.InstanceKey;
-import dev.muster.ledger.Ledger;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
@@ -14,7 +12,9 @@ import dev.muster.service.discovery.SubscriberService.Subscriber;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.WaitingCalls;
-import dev.muster.subscriber.ClusterSubscribers;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.subscription.ClusterSubscribers;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -27,19 +27,19 @@ import org.jspecify.annotations.Nullable;
 /** Takes instances out of traffic, and checks that no subscriber still uses them. */
 @Singleton
 public class DrainService {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Draining draining;
   private final ClusterSubscribers subscribers;
   private final BlockingQueries queries;
   private final WaitingCalls waiting;
 
   DrainService(
-      Ledger ledger,
+      ReplicatedStore store,
       Draining draining,
       ClusterSubscribers subscribers,
       BlockingQueries queries,
       WaitingCalls waiting) {
-    this.ledger = ledger;
+    this.store = store;
     this.draining = draining;
     this.subscribers = subscribers;
     this.queries = queries;
@@ -122,7 +122,7 @@ public class DrainService {
     var claim =
         new ClusterSubscribers.Claim(
             drain.key().servicePath(), drain.createdRevision(), drain.revision());
-    BooleanSupplier abandoned = () -> stopped.getAsBoolean() || !drain.stands(ledger.local());
+    BooleanSupplier abandoned = () -> stopped.getAsBoolean() || !drain.stands(store.local());
     return Uni.createFrom()
         .completionStage(() -> subscribers.prove(claim, timeout.toMillis(), abandoned))
         .map(DrainProgress::of);
@@ -131,7 +131,7 @@ public class DrainService {
   /** Discards the progress if a linearizable read shows that the drain was cancelled meanwhile. */
   private Uni<Versioned<DrainStatus>> verified(Drain drain, DrainProgress progress) {
     return Uni.createFrom()
-        .completionStage(ledger::fresh)
+        .completionStage(store::linearizable)
         .map(
             state ->
                 drain.stands(state)
@@ -142,7 +142,7 @@ public class DrainService {
   private static Drain find(State state, InstanceKey key) {
     Drain drain = Draining.find(state, key);
     if (drain == null) {
-      throw CatalogService.unknownInstance(key).at(state);
+      throw CatalogService.unknownInstance(key).at(state.revision());
     }
     return drain;
   }
@@ -150,7 +150,7 @@ public class DrainService {
   private Versioned<DrainStatus> status(Drain drain, @Nullable DrainProgress progress) {
     Long since = drain.sinceMillis();
     return Versioned.at(
-        ledger.local().revision(),
+        store.local().revision(),
         new DrainStatus(drain.key().id(), since != null, since, drain.revision(), progress));
   }
 }

@@ -1,7 +1,6 @@
 package dev.muster.service.discovery;
 
 import dev.muster.access.Address;
-import dev.muster.core.Node;
 import dev.muster.discovery.Hosts;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
@@ -12,6 +11,7 @@ import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
+import dev.muster.store.core.Node;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Instant;

@@ -2,13 +2,13 @@ package dev.muster.service.discovery;
 
 import dev.muster.access.TreeAddresses;
 import dev.muster.access.Verb;
-import dev.muster.core.Bytes;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
 import dev.muster.discovery.InstanceKey;
-import dev.muster.discovery.check.CheckHeaders;
-import dev.muster.discovery.check.StoredChecks;
+import dev.muster.discovery.health.check.CheckHeaders;
+import dev.muster.discovery.health.check.StoredChecks;
 import dev.muster.service.Call;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
 
 /** Shows health-check header values only to callers that could register the instance. */
 public final class InstanceMasking {

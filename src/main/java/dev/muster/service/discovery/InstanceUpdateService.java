@@ -1,7 +1,5 @@
 package dev.muster.service.discovery;
 
-import dev.muster.core.Node;
-import dev.muster.core.State;
 import dev.muster.discovery.DeclaredStatus;
 import dev.muster.discovery.Discovery;
 import dev.muster.discovery.DiscoveryLimits;
@@ -9,14 +7,16 @@ import dev.muster.discovery.Draining;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.InvalidInstanceException;
 import dev.muster.discovery.Registration;
-import dev.muster.discovery.check.AddressPolicy;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.RetryLoop;
+import dev.muster.discovery.health.check.AddressPolicy;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.RetryLoop;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -28,14 +28,14 @@ import org.jspecify.annotations.Nullable;
 /** Writes that depend on the stored instance. The caller needs no permission to read it. */
 @Singleton
 public class InstanceUpdateService {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Discovery discovery;
   private final Draining draining;
   private final AddressPolicy policy;
 
   InstanceUpdateService(
-      Ledger ledger, Discovery discovery, Draining draining, AddressPolicy policy) {
-    this.ledger = ledger;
+      ReplicatedStore store, Discovery discovery, Draining draining, AddressPolicy policy) {
+    this.store = store;
     this.discovery = discovery;
     this.draining = draining;
     this.policy = policy;
@@ -63,10 +63,10 @@ public class InstanceUpdateService {
                 RetryLoop.<Long>run(
                     DiscoveryLimits.ATTEMPTS_MAX,
                     () ->
-                        new ServiceException(
+                        new MusterException(
                             ErrorCode.CONTENTION, "The instance keeps changing. Try again."),
                     () ->
-                        ledger
+                        store
                             .confirmed()
                             .thenCompose(
                                 state -> attempt(key, decide.apply(find(state, key)), state))),
@@ -78,11 +78,11 @@ public class InstanceUpdateService {
     return call.perform(Action.INSTANCE_PUT, ServiceKey.addressOf(key))
         .submit(
             () -> {
-              State state = ledger.local();
+              State state = store.local();
               InstanceView known = find(state, key);
               return known != null && known.session() == null
                   ? CompletableFuture.completedFuture(state)
-                  : discovery.renew(key).thenApply(renewed -> ledger.local());
+                  : discovery.renew(key).thenApply(renewed -> store.local());
             },
             state ->
                 Versioned.at(
@@ -97,7 +97,7 @@ public class InstanceUpdateService {
     return call.perform(action, key.address())
         .run(
             () -> {
-              State state = ledger.local();
+              State state = store.local();
               var service =
                   new ServiceView(
                       state, key.namespace(), key.name(), state.tree().find(key.path()));

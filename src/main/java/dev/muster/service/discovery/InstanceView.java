@@ -1,18 +1,18 @@
 package dev.muster.service.discovery;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Session;
-import dev.muster.core.Stat;
-import dev.muster.core.State;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.Instance;
 import dev.muster.discovery.InstanceStatus;
 import dev.muster.discovery.Selection.Picked;
 import dev.muster.discovery.ServiceSettings;
 import dev.muster.discovery.StoredInstance;
-import dev.muster.discovery.check.StoredChecks;
+import dev.muster.discovery.health.check.StoredChecks;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Session;
+import dev.muster.store.core.Stat;
+import dev.muster.store.core.State;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;

@@ -2,14 +2,14 @@ package dev.muster.service.discovery;
 
 import dev.muster.access.Address;
 import dev.muster.access.Verb;
-import dev.muster.core.Feature;
-import dev.muster.core.State;
 import dev.muster.discovery.AgentOptions;
 import dev.muster.discovery.Hosts;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.State;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

@@ -1,7 +1,5 @@
 package dev.muster.service.discovery;
 
-import dev.muster.core.Node;
-import dev.muster.core.State;
 import dev.muster.discovery.Discovery;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.InstanceKey;
@@ -10,14 +8,16 @@ import dev.muster.discovery.InstanceOverrides;
 import dev.muster.discovery.Presence;
 import dev.muster.discovery.Registration;
 import dev.muster.discovery.StoredInstance;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.RetryLoop;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.ServiceOperation;
 import dev.muster.service.Versioned;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.RetryLoop;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.HashMap;
@@ -29,13 +29,13 @@ import java.util.stream.Collectors;
 /** Changes operators' overrides, and registers instances with theirs applied. */
 @Singleton
 public class OverrideService {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Discovery discovery;
   private final InstanceLimits limits;
 
-  OverrideService(Ledger ledger, Discovery discovery, InstanceLimits limits) {
+  OverrideService(ReplicatedStore store, Discovery discovery, InstanceLimits limits) {
     this.limits = limits;
-    this.ledger = ledger;
+    this.store = store;
     this.discovery = discovery;
   }
 
@@ -52,9 +52,9 @@ public class OverrideService {
             () ->
                 CompletableFuture.allOf(
                     keys.stream()
-                        .map(key -> InstanceOverrides.edit(ledger, limits, key, edit))
+                        .map(key -> InstanceOverrides.edit(store, limits, key, edit))
                         .toArray(CompletableFuture[]::new)),
-            done -> Versioned.at(ledger.local().revision(), service));
+            done -> Versioned.at(store.local().revision(), service));
   }
 
   /** Registers an instance that does not depend on a connection. */
@@ -68,7 +68,7 @@ public class OverrideService {
   /** Starts an operation that is audited if it takes an instance out of traffic or puts it back. */
   ServiceOperation startRegistration(
       Call call, ServiceKey service, Map<InstanceKey, ? extends Overridable> instances) {
-    State state = ledger.local();
+    State state = store.local();
     var switched =
         instances.entrySet().stream()
             .filter(entry -> switchesTraffic(state, entry.getKey(), entry.getValue()))
@@ -92,16 +92,16 @@ public class OverrideService {
       InstanceKey key, Overridable instance, Presence presence) {
     return RetryLoop.run(
         DiscoveryLimits.ATTEMPTS_MAX,
-        () -> new ServiceException(ErrorCode.CONTENTION, "The instance keeps changing. Try again."),
+        () -> new MusterException(ErrorCode.CONTENTION, "The instance keeps changing. Try again."),
         () -> {
-          Map<String, String> override = InstanceOverrides.find(ledger.local(), key);
+          Map<String, String> override = InstanceOverrides.find(store.local(), key);
           return discovery
               .register(
                   key,
                   new Registration(instance.with(override), presence).with(instance.safeguards()))
               .thenApply(
                   done ->
-                      override.equals(InstanceOverrides.find(ledger.local(), key)) ? done : null);
+                      override.equals(InstanceOverrides.find(store.local(), key)) ? done : null);
         });
   }
 

@@ -2,7 +2,6 @@ package dev.muster.service.discovery;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.muster.access.Address;
-import dev.muster.core.State;
 import dev.muster.discovery.Protection;
 import dev.muster.discovery.Protections;
 import dev.muster.discovery.Zones;
@@ -13,6 +12,7 @@ import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.State;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.muster.service.discovery;
 
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -14,19 +14,19 @@ import java.util.concurrent.CompletableFuture;
  * has no credentials. Other adapters use {@link CatalogService}.
  */
 public final class PublicCatalog {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
 
-  public PublicCatalog(Ledger ledger) {
-    this.ledger = ledger;
+  public PublicCatalog(ReplicatedStore store) {
+    this.store = store;
   }
 
   /** Completes when this node has applied every acknowledged write. Fails without a quorum. */
   public CompletableFuture<Void> catchUp() {
-    return ledger.fresh().thenAccept(state -> {});
+    return store.linearizable().thenAccept(state -> {});
   }
 
   public Snapshot snapshot() {
-    return new Snapshot(ledger.local());
+    return new Snapshot(store.local());
   }
 
   /** The catalog at one revision. Names are sorted. */

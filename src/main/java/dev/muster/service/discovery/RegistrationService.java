@@ -1,6 +1,5 @@
 package dev.muster.service.discovery;
 
-import dev.muster.core.Limits;
 import dev.muster.discovery.Discovery;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.Instance;
@@ -8,19 +7,20 @@ import dev.muster.discovery.InstanceEdits;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.LeaseReports;
 import dev.muster.discovery.Registration;
-import dev.muster.discovery.check.CheckHeaders;
-import dev.muster.ledger.Ledger;
+import dev.muster.discovery.health.check.CheckHeaders;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Errors;
 import dev.muster.service.Seconds;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.session.KeepAlive;
 import dev.muster.service.watch.WaitingCalls;
-import dev.muster.session.SessionId;
-import dev.muster.session.Sessions;
+import dev.muster.store.core.Limits;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.session.SessionId;
+import dev.muster.store.session.Sessions;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -34,19 +34,19 @@ import org.jspecify.annotations.Nullable;
 /** Registers, renews and deregisters instances. */
 @Singleton
 public class RegistrationService {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Discovery discovery;
   private final LeaseReports reports;
   private final Sessions sessions;
   private final WaitingCalls waiting;
 
   RegistrationService(
-      Ledger ledger,
+      ReplicatedStore store,
       Discovery discovery,
       LeaseReports reports,
       Sessions sessions,
       WaitingCalls waiting) {
-    this.ledger = ledger;
+    this.store = store;
     this.discovery = discovery;
     this.reports = reports;
     this.sessions = sessions;
@@ -85,7 +85,7 @@ public class RegistrationService {
       @Nullable Long revision,
       @Nullable String session,
       @Nullable Long heldBackSeconds,
-      @Nullable ServiceException error) {}
+      @Nullable MusterException error) {}
 
   /** Registers an instance. Repeating a registration only renews its lease. */
   public Uni<Versioned<InstanceRegistered>> register(
@@ -98,7 +98,7 @@ public class RegistrationService {
   public Uni<Versioned<String>> edit(Call call, InstanceKey key, UnaryOperator<Instance> change) {
     return call.perform(Action.INSTANCE_PUT, ServiceKey.addressOf(key))
         .submit(
-            () -> InstanceEdits.edit(ledger, key, change),
+            () -> InstanceEdits.edit(store, key, change),
             revision -> Versioned.at(revision, key.id()));
   }
 
@@ -116,9 +116,9 @@ public class RegistrationService {
             () -> discovery.renew(key),
             lease ->
                 Versioned.at(
-                    ledger.local().revision(),
+                    store.local().revision(),
                     new KeepAlive(
-                        ledger, sessions, waiting, call, lease.session(), lease.ttlMillis())));
+                        store, sessions, waiting, call, lease.session(), lease.ttlMillis())));
   }
 
   public Uni<Versioned<InstanceRemoved>> deregister(
@@ -143,7 +143,7 @@ public class RegistrationService {
               return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
                   .thenApply(done -> results.stream().map(CompletableFuture::join).toList());
             },
-            outcomes -> Versioned.at(ledger.local().revision(), outcomes));
+            outcomes -> Versioned.at(store.local().revision(), outcomes));
   }
 
   private CompletableFuture<BulkOutcome> attempt(String namespace, Supplier<BulkEntry> entry) {
@@ -209,6 +209,6 @@ public class RegistrationService {
             SessionId.format(lease.session()),
             Seconds.ofMillis(lease.ttlMillis()),
             heldBackMillis > 0 ? (heldBackMillis + 999) / 1_000 : null);
-    return Versioned.at(ledger.local().revision(), value).withVersion(lease.modifiedRevision());
+    return Versioned.at(store.local().revision(), value).withVersion(lease.modifiedRevision());
   }
 }

@@ -1,9 +1,9 @@
 package dev.muster.service.discovery;
 
 import dev.muster.access.Address;
-import dev.muster.core.Path;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.service.Addresses;
+import dev.muster.store.core.Path;
 
 /** Identifies a service. The names are validated. */
 public record ServiceKey(String namespace, String name) {

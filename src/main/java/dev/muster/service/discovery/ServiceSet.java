@@ -2,15 +2,15 @@ package dev.muster.service.discovery;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.muster.config.ConfigLimits;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
 import dev.muster.discovery.AgentOptions;
 import dev.muster.discovery.InstanceKey;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.error.MusterException;
 import dev.muster.service.Cursor;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,7 +39,7 @@ public final class ServiceSet extends CatalogView {
     public ServiceFilter {
       if (search != null
           && (search.isEmpty() || search.length() > RequestLimits.SEARCH_CHARS_MAX)) {
-        throw ServiceException.invalidParameter(
+        throw MusterException.invalidParameter(
             "search", "must be 1 to " + RequestLimits.SEARCH_CHARS_MAX + " characters");
       }
       search = search == null ? null : search.toLowerCase(Locale.ROOT);

@@ -3,13 +3,13 @@ package dev.muster.service.discovery;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.muster.core.Node;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.InstanceStatus;
 import dev.muster.discovery.Protection;
 import dev.muster.discovery.ServiceSettings;
 import dev.muster.service.RequestLimits;
+import dev.muster.store.core.Node;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package dev.muster.service.discovery;
 
-import dev.muster.core.Node;
-import dev.muster.core.State;
 import dev.muster.discovery.AgentOptions;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.Protection;
 import dev.muster.discovery.Selection;
 import dev.muster.discovery.ServiceSettings;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

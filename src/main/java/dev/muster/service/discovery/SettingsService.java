@@ -1,21 +1,21 @@
 package dev.muster.service.discovery;
 
-import dev.muster.core.Node;
-import dev.muster.core.Path;
 import dev.muster.discovery.ServiceSettings;
 import dev.muster.discovery.ServiceSettings.WeightRule;
 import dev.muster.discovery.Services;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.NamespaceChecks;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -96,8 +96,8 @@ public class SettingsService {
         .withVersion(written.modifiedRevision());
   }
 
-  private static ServiceException unknown(ServiceKey key) {
-    return new ServiceException(
+  private static MusterException unknown(ServiceKey key) {
+    return new MusterException(
         ErrorCode.UNKNOWN_SERVICE,
         "Service '%s' of namespace '%s' has no instances or settings."
             .formatted(key.name(), key.namespace()));

@@ -1,17 +1,17 @@
 package dev.muster.service.discovery;
 
-import dev.muster.core.Path;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.UnavailableException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.NamespaceChecks;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
-import dev.muster.subscriber.ClientIdentity;
-import dev.muster.subscriber.ClusterSubscribers;
-import dev.muster.subscriber.Standing;
+import dev.muster.store.core.Path;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.UnavailableException;
+import dev.muster.subscription.ClientIdentity;
+import dev.muster.subscription.ClusterSubscribers;
+import dev.muster.subscription.Standing;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 /** Lists a service's subscribers on all nodes, and records the revisions that they confirm. */
 @Singleton
 public class SubscriberService {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final ClusterSubscribers subscribers;
 
-  SubscriberService(Ledger ledger, ClusterSubscribers subscribers) {
-    this.ledger = ledger;
+  SubscriberService(ReplicatedStore store, ClusterSubscribers subscribers) {
+    this.store = store;
     this.subscribers = subscribers;
   }
 
@@ -71,7 +71,7 @@ public class SubscriberService {
             () -> subscribers.list(path(key), limit),
             found ->
                 Versioned.at(
-                    ledger.local().revision(),
+                    store.local().revision(),
                     new SubscriberList(
                         key.name(),
                         found.some().stream().map(Subscriber::of).toList(),
@@ -84,12 +84,12 @@ public class SubscriberService {
   public Uni<Versioned<Confirmed>> confirm(
       Call call, ServiceKey key, String client, long revision) {
     if (!ClientIdentity.isName(client)) {
-      throw new ServiceException(
+      throw new MusterException(
               ErrorCode.INVALID_NAME, "A client name must be " + ClientIdentity.NAME_RULE + ".")
           .with("field", "client");
     }
     if (revision < 0) {
-      throw ServiceException.invalidField("revision", "must be a non-negative integer");
+      throw MusterException.invalidField("revision", "must be a non-negative integer");
     }
     return call.perform(Action.SUBSCRIBER_PUT, key.address())
         .submit(
@@ -99,11 +99,11 @@ public class SubscriberService {
 
   private Versioned<Confirmed> confirmed(
       String client, long revision, ClusterSubscribers.Confirmation outcome) {
-    long latest = ledger.local().revision();
+    long latest = store.local().revision();
     return switch (outcome) {
       case DONE -> Versioned.at(latest, new Confirmed(client, revision));
       case AHEAD ->
-          throw ServiceException.invalidField(
+          throw MusterException.invalidField(
               "revision", "must be a revision that the client received. The latest is " + latest);
       case UNSURE ->
           throw new UnavailableException(
@@ -111,7 +111,7 @@ public class SubscriberService {
               "Client '%s' was not found, but some nodes did not respond in time. Try again."
                   .formatted(client));
       case UNKNOWN ->
-          throw new ServiceException(
+          throw new MusterException(
               ErrorCode.UNKNOWN_SUBSCRIBER,
               "Client '%s' is not subscribed. Send Muster-Client when opening the stream."
                   .formatted(client));
@@ -119,7 +119,7 @@ public class SubscriberService {
   }
 
   private Path path(ServiceKey key) {
-    NamespaceChecks.requireExists(ledger.local(), key.namespace());
+    NamespaceChecks.requireExists(store.local(), key.namespace());
     return key.path();
   }
 }

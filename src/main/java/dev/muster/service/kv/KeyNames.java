@@ -2,8 +2,8 @@ package dev.muster.service.kv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.muster.core.InvalidPathException;
-import dev.muster.core.Path;
+import dev.muster.store.core.InvalidPathException;
+import dev.muster.store.core.Path;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.Arrays;

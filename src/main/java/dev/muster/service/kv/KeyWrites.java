@@ -15,18 +15,18 @@ import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.schema.ContentValidator;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.transfer.ContentTypes;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Life;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.namespace.Segments;
-import dev.muster.service.ServiceException;
+import dev.muster.error.MusterException;
 import dev.muster.service.config.Outcomes;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.Segments;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,7 +40,7 @@ import org.pcollections.TreePMap;
 
 /**
  * Builds one transaction that changes keys, under the rules of any other publication: reviews,
- * freezes, rollouts, schemas, quotas and encryption. A violation throws a {@link ServiceException}.
+ * freezes, rollouts, schemas, quotas and encryption. A violation throws a {@link MusterException}.
  */
 final class KeyWrites {
   /** The type of a value that is not valid in the format that its name implies. */

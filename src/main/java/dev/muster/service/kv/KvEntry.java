@@ -1,6 +1,6 @@
 package dev.muster.service.kv;
 
-import dev.muster.core.Bytes;
+import dev.muster.store.core.Bytes;
 
 /**
  * A key as one caller sees it.

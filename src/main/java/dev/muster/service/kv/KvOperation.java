@@ -1,8 +1,8 @@
 package dev.muster.service.kv;
 
 import dev.muster.access.Address;
-import dev.muster.core.Bytes;
 import dev.muster.service.Addresses;
+import dev.muster.store.core.Bytes;
 
 /**
  * One operation of a transaction. Each kind ignores the fields that it does not need.

@@ -6,16 +6,12 @@ import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.Publisher;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.secret.Secrets;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
-import dev.muster.core.State;
-import dev.muster.ledger.Steps;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.NamespaceChecks;
-import dev.muster.service.ServiceException;
 import dev.muster.service.ServiceOperation;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
@@ -27,6 +23,10 @@ import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.Steps;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.inject.Singleton;
@@ -65,7 +65,7 @@ public class KvService {
     this.steps = steps;
     this.secrets = secrets;
     this.tracker = tracker;
-    this.publisher = new Publisher(steps.ledger(), encryption, false);
+    this.publisher = new Publisher(steps.store(), encryption, false);
   }
 
   /** An operation that rolled its transaction back, by its position. */
@@ -73,14 +73,14 @@ public class KvService {
 
   /** Returns the operations that caused an error of {@link #transact}; empty for other errors. */
   public static List<Failure> failures(Throwable error) {
-    return error instanceof ServiceException known
+    return error instanceof MusterException known
             && known.members().get(FAILURES) instanceof List<?> all
         ? all.stream().map(Failure.class::cast).toList()
         : List.of();
   }
 
-  static ServiceException rolledBack(List<Failure> failures) {
-    return new ServiceException(ErrorCode.REVISION_CONFLICT, failures.get(0).reason())
+  static MusterException rolledBack(List<Failure> failures) {
+    return new MusterException(ErrorCode.REVISION_CONFLICT, failures.get(0).reason())
         .with(FAILURES, failures);
   }
 

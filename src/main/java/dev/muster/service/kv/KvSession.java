@@ -1,12 +1,12 @@
 package dev.muster.service.kv;
 
-import dev.muster.core.Change;
-import dev.muster.core.Node;
-import dev.muster.core.State;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.service.agent.ServiceEntry;
 import dev.muster.service.discovery.ServiceView;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

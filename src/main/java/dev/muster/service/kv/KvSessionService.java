@@ -1,23 +1,11 @@
 package dev.muster.service.kv;
 
 import dev.muster.access.Verb;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.ledger.Step;
-import dev.muster.ledger.Steps;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.NamespaceChecks;
-import dev.muster.service.ServiceException;
 import dev.muster.service.ServiceOperation;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
@@ -26,8 +14,20 @@ import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
-import dev.muster.session.Sessions;
-import dev.muster.watch.Scope;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.Step;
+import dev.muster.store.replicated.Steps;
+import dev.muster.store.session.Sessions;
+import dev.muster.store.watch.Scope;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -85,7 +85,7 @@ public class KvSessionService {
             state -> {
               Node stored = KvSession.findLive(state, namespace, id);
               if (stored == null) {
-                throw new ServiceException(
+                throw new MusterException(
                     ErrorCode.UNKNOWN_SESSION, "Session id '" + id + "' not found");
               }
               return Versioned.at(state.revision(), KvSession.of(namespace, id, stored));
@@ -96,8 +96,8 @@ public class KvSessionService {
   private CompletableFuture<State> renewLease(State state, String namespace, String id) {
     Node stored = KvSession.findLive(state, namespace, id);
     return stored == null || KvSession.lease(stored) == 0
-        ? steps.ledger().confirmed()
-        : leases.renew(KvSession.lease(stored)).thenApply(renewed -> steps.ledger().local());
+        ? steps.store().confirmed()
+        : leases.renew(KvSession.lease(stored)).thenApply(renewed -> steps.store().local());
   }
 
   /** Ends the session if it exists, and releases or deletes its keys. */
@@ -125,7 +125,7 @@ public class KvSessionService {
         .submit(
             () ->
                 steps
-                    .ledger()
+                    .store()
                     .confirmed()
                     .thenCompose(
                         state ->
@@ -150,7 +150,7 @@ public class KvSessionService {
         Uni.createFrom()
             .completionStage(
                 () -> {
-                  State state = steps.ledger().local();
+                  State state = steps.store().local();
                   return endAll(
                       state,
                       namespace,
@@ -244,7 +244,7 @@ public class KvSessionService {
       State state, String namespace, String id, KvSession.Spec spec, long lease) {
     NamespaceChecks.requireExists(state, namespace);
     if (KvNodes.SESSIONS.members(state, namespace).size() >= KvLimits.SESSIONS_MAX) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.TOO_MANY_SESSIONS,
           "A namespace can have at most " + KvLimits.SESSIONS_MAX + " Consul sessions.");
     }
@@ -252,7 +252,7 @@ public class KvSessionService {
         .forEach(
             (check, instance) -> {
               if (!KvSession.isHealthy(state, check, instance)) {
-                throw new ServiceException(
+                throw new MusterException(
                     ErrorCode.INVALID_FIELD, "Check '" + check + "' is in critical state");
               }
             });
@@ -284,9 +284,9 @@ public class KvSessionService {
 
   /** A local miss is not enough: the session may have just been created on another node. */
   private CompletableFuture<State> stateWith(String namespace, String id) {
-    State local = steps.ledger().local();
+    State local = steps.store().local();
     return KvSession.findLive(local, namespace, id) != null
         ? CompletableFuture.completedFuture(local)
-        : steps.ledger().fresh();
+        : steps.store().linearizable();
   }
 }

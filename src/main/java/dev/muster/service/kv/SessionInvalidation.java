@@ -5,18 +5,18 @@ import dev.muster.audit.Outbox;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Rollouts;
-import dev.muster.core.Change;
-import dev.muster.core.Guard;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.ledger.Step;
-import dev.muster.ledger.Steps;
-import dev.muster.namespace.Segments;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.Segments;
+import dev.muster.store.replicated.Step;
+import dev.muster.store.replicated.Steps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +63,7 @@ final class SessionInvalidation {
             KvNodes.SESSIONS.path(namespace, id), state -> next(state, namespace, id, cause, fence))
         .thenCompose(
             revision ->
-                KvNodes.SESSIONS.find(steps.ledger().local(), namespace, id) == null
+                KvNodes.SESSIONS.find(steps.store().local(), namespace, id) == null
                     ? CompletableFuture.completedFuture(revision)
                     : run(steps, namespace, id, cause, fence));
   }

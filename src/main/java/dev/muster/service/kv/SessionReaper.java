@@ -2,18 +2,18 @@ package dev.muster.service.kv;
 
 import dev.muster.config.item.Configs;
 import dev.muster.coordination.Place;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.duty.Duty;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Steps;
-import dev.muster.ledger.Turns;
-import dev.muster.namespace.Segments;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.LeaderTask;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.namespace.Segments;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.Turns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,26 +24,26 @@ import org.jboss.logging.Logger;
  * Invalidates the sessions whose TTL has expired or whose checks have failed. It also removes the
  * locks of items that another protocol has deleted.
  */
-public final class SessionReaper implements Duty {
+public final class SessionReaper implements LeaderTask {
   private static final Logger LOG = Logger.getLogger(SessionReaper.class);
   private static final int IN_FLIGHT_MAX = 256;
   private static final long SWEEP_INTERVAL_MILLIS = 60_000;
 
   private final Steps steps;
   private final Set<Path> inFlight = ConcurrentHashMap.newKeySet();
-  private Tenure tenure = new Tenure(0);
+  private LeaderTerm leaderTerm = new LeaderTerm(0);
   private long sweptMillis;
 
   /** The latest revision at which every session was live. */
   private long liveAtRevision;
 
-  public SessionReaper(Ledger ledger) {
-    this.steps = new Steps(ledger, new Turns());
+  public SessionReaper(ReplicatedStore store) {
+    this.steps = new Steps(store, new Turns());
   }
 
   @Override
-  public void begin(Tenure newTenure) {
-    tenure = newTenure;
+  public void begin(LeaderTerm newTenure) {
+    leaderTerm = newTenure;
     sweptMillis = 0;
     liveAtRevision = 0;
   }
@@ -53,7 +53,7 @@ public final class SessionReaper implements Duty {
 
   @Override
   public void tick(long tenureMillis) {
-    State state = steps.ledger().local();
+    State state = steps.store().local();
     Node all = state.tree().find(Place.ALL);
     if (all == null) {
       return;
@@ -91,7 +91,7 @@ public final class SessionReaper implements Duty {
     Path path = KvNodes.SESSIONS.path(namespace, id);
     if (inFlight.add(path)) {
       var unused =
-          SessionInvalidation.run(steps, namespace, id, cause, List.of(tenure.fence()))
+          SessionInvalidation.run(steps, namespace, id, cause, List.of(leaderTerm.fence()))
               .whenComplete(
                   (revision, failure) -> {
                     inFlight.remove(path);
@@ -112,10 +112,10 @@ public final class SessionReaper implements Duty {
             .toList();
     for (StoredKey key : orphans) {
       List<Guard> guards = new ArrayList<>(key.unchanged());
-      guards.add(tenure.fence());
+      guards.add(leaderTerm.fence());
       var unused =
           steps
-              .ledger()
+              .store()
               .submit(new Command.Transact(guards, List.of(new Change.Delete(key.lockPath()))));
     }
   }

@@ -2,13 +2,13 @@ package dev.muster.service.kv;
 
 import dev.muster.config.item.Content;
 import dev.muster.config.rollout.Rollouts;
-import dev.muster.core.Bytes;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
 import dev.muster.service.Call;
 import dev.muster.service.config.DeliveryTracker;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.SecretAccess;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
 import java.util.Objects;
 
 /** Reads the values of one response, with canaries applied and secrets decrypted. */

@@ -4,9 +4,6 @@ import dev.muster.access.Address;
 import dev.muster.config.Namespaces;
 import dev.muster.config.Quota;
 import dev.muster.config.history.Retention;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Precondition;
-import dev.muster.namespace.NamespaceNodes;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -14,17 +11,20 @@ import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.config.Outcomes;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 
 /** Creates a namespace on first use, for protocols whose clients expect it to exist. */
 @Singleton
 public class DefaultNamespaces {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Namespaces namespaces;
 
-  DefaultNamespaces(Ledger ledger, Namespaces namespaces) {
-    this.ledger = ledger;
+  DefaultNamespaces(ReplicatedStore store, Namespaces namespaces) {
+    this.store = store;
     this.namespaces = namespaces;
   }
 
@@ -34,7 +34,7 @@ public class DefaultNamespaces {
    * @param name from the server's settings, never from the request
    */
   public Uni<Void> ensure(Call call, String name) {
-    if (NamespaceNodes.exists(ledger.local(), name) || !call.may(null, Addresses.namespace(name))) {
+    if (NamespaceNodes.exists(store.local(), name) || !call.may(null, Addresses.namespace(name))) {
       return Uni.createFrom().voidItem();
     }
     return create(name).replaceWithVoid();
@@ -43,12 +43,12 @@ public class DefaultNamespaces {
   /** Creates a namespace that a request names, if it is missing and the caller may create it. */
   public Uni<Void> ensureIfPermitted(Call call, String name) {
     Address address = Addresses.namespace(NamespaceChecks.requireName(name));
-    if (NamespaceNodes.exists(ledger.local(), name)
+    if (NamespaceNodes.exists(store.local(), name)
         || !call.may(Action.NAMESPACE_PUT.verb(), address)) {
       return Uni.createFrom().voidItem();
     }
     return call.perform(Action.NAMESPACE_PUT, address)
-        .run(() -> create(name).map(created -> Versioned.at(ledger.local().revision(), name)))
+        .run(() -> create(name).map(created -> Versioned.at(store.local().revision(), name)))
         .replaceWithVoid();
   }
 

@@ -1,10 +1,10 @@
 package dev.muster.service.session;
 
-import dev.muster.ledger.Ledger;
 import dev.muster.service.Call;
 import dev.muster.service.watch.WaitingCalls;
-import dev.muster.session.SessionId;
-import dev.muster.session.Sessions;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.session.SessionId;
+import dev.muster.store.session.Sessions;
 import io.smallrye.mutiny.Uni;
 import java.util.concurrent.CompletableFuture;
 import org.jboss.logging.Logger;
@@ -13,7 +13,7 @@ import org.jboss.logging.Logger;
 public final class KeepAlive {
   private static final Logger LOG = Logger.getLogger(KeepAlive.class);
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Sessions sessions;
   private final WaitingCalls waiting;
   private final Call call;
@@ -22,14 +22,14 @@ public final class KeepAlive {
 
   /** Fails if the caller has too many waiting calls. */
   public KeepAlive(
-      Ledger ledger,
+      ReplicatedStore store,
       Sessions sessions,
       WaitingCalls waiting,
       Call call,
       long session,
       long ttlMillis) {
     waiting.checkCapacity(call);
-    this.ledger = ledger;
+    this.store = store;
     this.sessions = sessions;
     this.waiting = waiting;
     this.call = call;
@@ -50,7 +50,7 @@ public final class KeepAlive {
   }
 
   public boolean hasEnded() {
-    return !ledger.local().sessions().containsKey(session);
+    return !store.local().sessions().containsKey(session);
   }
 
   /** Yields whether the leader recorded the renewal. If not, the client should reconnect. */

@@ -2,22 +2,22 @@ package dev.muster.service.session;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.muster.access.Address;
-import dev.muster.core.Session;
-import dev.muster.core.State;
-import dev.muster.duty.Heartbeats;
-import dev.muster.ledger.Ledger;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.Seconds;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.WaitingCalls;
-import dev.muster.session.SessionId;
-import dev.muster.session.Sessions;
+import dev.muster.store.core.Session;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.Heartbeats;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.session.SessionId;
+import dev.muster.store.session.Sessions;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -31,19 +31,19 @@ public class SessionService {
   private static final Address SESSIONS = Address.of("sessions");
   private static final int PATHS_MAX = 100;
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Sessions sessions;
   private final Heartbeats heartbeats;
   private final BlockingQueries queries;
   private final WaitingCalls waiting;
 
   SessionService(
-      Ledger ledger,
+      ReplicatedStore store,
       Sessions sessions,
       Heartbeats heartbeats,
       BlockingQueries queries,
       WaitingCalls waiting) {
-    this.ledger = ledger;
+    this.store = store;
     this.sessions = sessions;
     this.heartbeats = heartbeats;
     this.queries = queries;
@@ -98,7 +98,7 @@ public class SessionService {
             () -> sessions.keepAlive(id, secret),
             session ->
                 Versioned.at(
-                    ledger.local().revision(),
+                    store.local().revision(),
                     new SessionRenewed(
                         SessionId.format(id), Seconds.ofMillis(session.ttlMillis()))));
   }
@@ -110,8 +110,8 @@ public class SessionService {
             () -> sessions.keepAlive(id, secret),
             session ->
                 Versioned.at(
-                    ledger.local().revision(),
-                    new KeepAlive(ledger, sessions, waiting, call, id, session.ttlMillis())));
+                    store.local().revision(),
+                    new KeepAlive(store, sessions, waiting, call, id, session.ttlMillis())));
   }
 
   /** Ends a session and deletes its ephemeral nodes. */
@@ -150,7 +150,7 @@ public class SessionService {
   private SessionDetail detail(State state, long id) {
     Session session = state.sessions().get(id);
     if (session == null) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.UNKNOWN_SESSION,
           "Session " + SessionId.format(id) + " does not exist or has ended.");
     }

@@ -6,14 +6,14 @@ import dev.muster.access.Users;
 import dev.muster.access.Verb;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.review.ChangeRequest;
-import dev.muster.core.Acl;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Addresses;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.Permission;
-import dev.muster.service.ServiceException;
+import dev.muster.store.core.Acl;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -69,8 +69,8 @@ public final class TreeAccess {
     return ItemMetadata.isSecret(node.attributes()) || ChangeRequest.holdsSecret(state, path, node);
   }
 
-  public static ServiceException secretDenied(Path path) {
-    return new ServiceException(
+  public static MusterException secretDenied(Path path) {
+    return new MusterException(
         ErrorCode.NOT_ALLOWED,
         path
             + " holds a secret. Read it through the configuration API, with the reveal permission.");

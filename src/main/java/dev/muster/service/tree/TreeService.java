@@ -3,19 +3,12 @@ package dev.muster.service.tree;
 import dev.muster.access.Address;
 import dev.muster.access.Verb;
 import dev.muster.config.secret.DataKeys;
-import dev.muster.core.Bytes;
-import dev.muster.core.Event;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.ledger.Precondition;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.Permission;
-import dev.muster.service.ServiceException;
 import dev.muster.service.ServiceOperation;
 import dev.muster.service.Versioned;
 import dev.muster.service.discovery.InstanceMasking;
@@ -34,9 +27,16 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.StreamEvent;
 import dev.muster.service.watch.WatchPoint;
-import dev.muster.session.Sessions;
-import dev.muster.tree.RawTree;
-import dev.muster.tree.Wish;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Event;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.session.Sessions;
+import dev.muster.store.tree.RawTree;
+import dev.muster.store.tree.Wish;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.function.Function;
@@ -78,7 +78,7 @@ public class TreeService {
 
   private static Observation<NodeData> observeData(Call call, State state, Path path) {
     if (path.isAtOrUnder(DataKeys.ALL)) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.NOT_ALLOWED, "Encryption keys cannot be read through the API.");
     }
     Node node = state.tree().find(path);
@@ -187,6 +187,6 @@ public class TreeService {
 
   private static <T> Observation<T> absent(Path path) {
     return Observation.absent(
-        () -> new ServiceException(ErrorCode.UNKNOWN_NODE, "Node " + path + " does not exist."));
+        () -> new MusterException(ErrorCode.UNKNOWN_NODE, "Node " + path + " does not exist."));
   }
 }

@@ -1,15 +1,15 @@
 package dev.muster.service.tree;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.muster.core.Bytes;
-import dev.muster.core.Event;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Stat;
 import dev.muster.service.Seconds;
 import dev.muster.service.watch.StreamEvent;
-import dev.muster.session.SessionId;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Event;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Stat;
+import dev.muster.store.session.SessionId;
 import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;

@@ -1,8 +1,8 @@
 package dev.muster.service.watch;
 
 import dev.muster.access.AccessNodes;
-import dev.muster.core.Node;
-import dev.muster.ledger.Ledger;
+import dev.muster.store.core.Node;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.runtime.Startup;
 import io.vertx.core.Vertx;
 import jakarta.annotation.PreDestroy;
@@ -16,22 +16,22 @@ public class AccessChanges {
   /** Batches changes, because each check reauthorizes every stream. */
   private static final long CHECK_MILLIS = 1_000;
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final WaitingCalls watchers;
   private final Vertx vertx;
   private final long timer;
 
   private @Nullable Node seen;
 
-  AccessChanges(Ledger ledger, WaitingCalls watchers, Vertx vertx) {
-    this.ledger = ledger;
+  AccessChanges(ReplicatedStore store, WaitingCalls watchers, Vertx vertx) {
+    this.store = store;
     this.watchers = watchers;
     this.vertx = vertx;
     this.timer = vertx.setPeriodic(CHECK_MILLIS, fired -> check());
   }
 
   private void check() {
-    Node access = ledger.local().tree().find(AccessNodes.PATH);
+    Node access = store.local().tree().find(AccessNodes.PATH);
     Node before = seen;
     seen = access;
     if (!AccessNodes.letDoTheSame(before, access)) {

@@ -1,15 +1,15 @@
 package dev.muster.service.watch;
 
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.UnavailableException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
-import dev.muster.subscriber.Subscription;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.UnavailableException;
+import dev.muster.subscription.Subscription;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import jakarta.inject.Singleton;
@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 /** Runs reads at the requested consistency, and long polls. */
 @Singleton
 public class BlockingQueries {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final WaitingCalls waiting;
   private final Vertx vertx;
 
-  public BlockingQueries(Ledger ledger, WaitingCalls waiting, Vertx vertx) {
-    this.ledger = ledger;
+  public BlockingQueries(ReplicatedStore store, WaitingCalls waiting, Vertx vertx) {
+    this.store = store;
     this.waiting = waiting;
     this.vertx = vertx;
   }
@@ -75,7 +75,7 @@ public class BlockingQueries {
                 (sent, failure, cancelled) -> {
                   if (sent != null) {
                     subscription.told(sent.version());
-                  } else if (failure instanceof ServiceException error && error.version() >= 0) {
+                  } else if (failure instanceof MusterException error && error.version() >= 0) {
                     subscription.told(error.version());
                   }
                   subscription.leave();
@@ -86,9 +86,9 @@ public class BlockingQueries {
   public Uni<State> state(Call call, ReadOptions options) {
     if (!options.linearizable()) {
       // Deferred, or a wait that follows would retain this state through its upstream.
-      return Uni.createFrom().deferred(() -> atLeast(call, ledger.local(), options.minRevision()));
+      return Uni.createFrom().deferred(() -> atLeast(call, store.local(), options.minRevision()));
     }
-    return Workers.resumeHere(Uni.createFrom().completionStage(ledger::fresh))
+    return Workers.resumeHere(Uni.createFrom().completionStage(store::linearizable))
         .onFailure(UnavailableException.class)
         .transform(failure -> noQuorum())
         .flatMap(state -> atLeast(call, state, options.minRevision()));
@@ -102,7 +102,7 @@ public class BlockingQueries {
 
   private CompletableFuture<State> catchUp(Call call, long revision) {
     WaitingCalls.Ticket ticket = waiting.enter(call);
-    CompletableFuture<State> reached = ledger.at(revision);
+    CompletableFuture<State> reached = store.at(revision);
     CompletableFuture<State> result = reached.copy();
     Runnable giveUp = () -> result.completeExceptionally(notReached(revision));
     long timer = vertx.setTimer(RequestLimits.MIN_REVISION_WAIT_MILLIS, fired -> giveUp.run());
@@ -121,22 +121,22 @@ public class BlockingQueries {
   static <T extends @Nullable Object> T evaluate(State state, Function<State, T> reader) {
     try {
       return reader.apply(state);
-    } catch (ServiceException error) {
-      throw error.at(state);
+    } catch (MusterException error) {
+      throw error.at(state.revision());
     }
   }
 
-  private static ServiceException noQuorum() {
-    return new ServiceException(
+  private static MusterException noQuorum() {
+    return new MusterException(
             ErrorCode.UNAVAILABLE,
             "A linearizable read requires a quorum, which this node cannot reach. Use"
                 + " consistency=local to read possibly stale data.")
         .header("Retry-After", "1");
   }
 
-  private ServiceException notReached(long revision) {
-    long actual = ledger.local().revision();
-    return new ServiceException(
+  private MusterException notReached(long revision) {
+    long actual = store.local().revision();
+    return new MusterException(
             ErrorCode.REVISION_NOT_REACHED,
             "This node has not reached revision " + revision + "; it is at " + actual + ".")
         .with("wanted", revision)
@@ -144,8 +144,8 @@ public class BlockingQueries {
         .header("Retry-After", "1");
   }
 
-  Ledger ledger() {
-    return ledger;
+  ReplicatedStore store() {
+    return store;
   }
 
   WaitingCalls waiting() {

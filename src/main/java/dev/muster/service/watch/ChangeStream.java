@@ -1,15 +1,15 @@
 package dev.muster.service.watch;
 
-import dev.muster.core.Event;
-import dev.muster.core.State;
-import dev.muster.ledger.Feed;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
-import dev.muster.subscriber.Subscription;
-import dev.muster.watch.Changes;
-import dev.muster.watch.Scope;
+import dev.muster.store.core.Event;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.Feed;
+import dev.muster.store.watch.Changes;
+import dev.muster.store.watch.Scope;
+import dev.muster.subscription.Subscription;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -44,7 +44,7 @@ public final class ChangeStream {
   }
 
   private Feed treeFeed() {
-    return Feed.of(queries.ledger(), point.scope(), point.path());
+    return Feed.of(queries.store(), point.scope(), point.path());
   }
 
   /** Wraps the source of changes, for example to add canaries. */
@@ -86,13 +86,13 @@ public final class ChangeStream {
     }
     // Only the subtree is known to have changed. A narrower scope could block here.
     return Uni.createFrom()
-        .completionStage(queries.ledger().changes(Scope.SUBTREE, point.path(), after))
+        .completionStage(queries.store().changes(Scope.SUBTREE, point.path(), after))
         .invoke(changes -> requireRetained(changes, after));
   }
 
   private static void requireRetained(Changes changes, long after) {
     if (changes instanceof Changes.Compacted compacted) {
-      throw new ServiceException(
+      throw new MusterException(
               ErrorCode.REVISION_GONE,
               "The changes after revision "
                   + after
@@ -135,7 +135,7 @@ public final class ChangeStream {
    * Returns the latest revision if nothing watched has changed since {@code after}, otherwise -1.
    */
   public long bookmark(long after) {
-    State state = queries.ledger().local();
+    State state = queries.store().local();
     return feed.isCurrent(state, after) ? Math.max(after, state.revision()) : -1;
   }
 }

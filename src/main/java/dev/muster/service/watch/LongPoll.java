@@ -1,12 +1,12 @@
 package dev.muster.service.watch;
 
-import dev.muster.core.Path;
-import dev.muster.core.State;
 import dev.muster.service.Call;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
-import dev.muster.subscriber.Subscription;
-import dev.muster.watch.Changes;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.watch.Changes;
+import dev.muster.subscription.Subscription;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.Arrays;

@@ -1,10 +1,10 @@
 package dev.muster.service.watch;
 
-import dev.muster.core.Node;
-import dev.muster.core.State;
-import dev.muster.service.ServiceException;
+import dev.muster.error.MusterException;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
 import io.smallrye.mutiny.Uni;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,7 @@ public record Observation<T>(
   }
 
   /** Observes something that does not exist. Callers can wait for it to be created. */
-  public static <T> Observation<T> absent(Supplier<ServiceException> error) {
+  public static <T> Observation<T> absent(Supplier<MusterException> error) {
     return of(
         Versioned.ABSENT,
         () -> {

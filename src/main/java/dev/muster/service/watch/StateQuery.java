@@ -1,6 +1,6 @@
 package dev.muster.service.watch;
 
-import dev.muster.core.State;
+import dev.muster.store.core.State;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

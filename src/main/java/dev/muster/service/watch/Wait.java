@@ -1,9 +1,9 @@
 package dev.muster.service.watch;
 
-import dev.muster.core.State;
 import dev.muster.service.Call;
 import dev.muster.service.RequestLimits;
-import dev.muster.watch.Changes;
+import dev.muster.store.core.State;
+import dev.muster.store.watch.Changes;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -92,12 +92,12 @@ public abstract class Wait<T> {
   }
 
   protected final State latest() {
-    return queries.ledger().local();
+    return queries.store().local();
   }
 
   protected final void watch(WatchPoint point, long afterRevision) {
     CompletableFuture<Changes> watch =
-        queries.ledger().changes(point.scope(), point.path(), afterRevision);
+        queries.store().changes(point.scope(), point.path(), afterRevision);
     watches.add(watch);
     var unused =
         watch.whenComplete(

@@ -1,11 +1,11 @@
 package dev.muster.service.watch;
 
-import dev.muster.memory.Account;
-import dev.muster.memory.Heap;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
+import dev.muster.store.memory.Account;
+import dev.muster.store.memory.Heap;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
@@ -164,8 +164,8 @@ public class WaitingCalls {
     return total.get();
   }
 
-  private ServiceException outOfMemory() {
-    return new ServiceException(
+  private MusterException outOfMemory() {
+    return new MusterException(
             ErrorCode.TOO_MANY_WATCHERS,
             "This node has no memory for another waiting request. Try another node, or give this"
                 + " one more heap.")
@@ -173,9 +173,9 @@ public class WaitingCalls {
         .header("Retry-After", "1");
   }
 
-  private static ServiceException tooMany(boolean nodeFull) {
+  private static MusterException tooMany(boolean nodeFull) {
     int max = nodeFull ? RequestLimits.WATCHERS_MAX : RequestLimits.WATCHERS_PER_ADDRESS_MAX;
-    return new ServiceException(
+    return new MusterException(
             ErrorCode.TOO_MANY_WATCHERS,
             "%s has reached the limit of %d waiting requests. Use fewer concurrent polls and streams."
                 .formatted(nodeFull ? "This node" : "Your address", max))

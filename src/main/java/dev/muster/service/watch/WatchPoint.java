@@ -1,7 +1,7 @@
 package dev.muster.service.watch;
 
-import dev.muster.core.Path;
-import dev.muster.watch.Scope;
+import dev.muster.store.core.Path;
+import dev.muster.store.watch.Scope;
 
 /** A part of the tree to watch. */
 public record WatchPoint(Scope scope, Path path) {

@@ -1,6 +1,6 @@
 package dev.muster.service.znode;
 
-import dev.muster.core.Acl;
+import dev.muster.store.core.Acl;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

@@ -1,9 +1,9 @@
 package dev.muster.service.znode;
 
-import dev.muster.core.Acl;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
+import dev.muster.store.core.Acl;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
 import org.jspecify.annotations.Nullable;
 
 /** One client's watches. Valid only inside {@link ConsistentView#withWatches}. */

@@ -1,20 +1,20 @@
 package dev.muster.service.znode;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Event;
-import dev.muster.core.Guard;
-import dev.muster.core.LimitExceededException;
-import dev.muster.core.Limits;
-import dev.muster.core.Path;
-import dev.muster.core.Refusal;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.discovery.DiscoveryException;
 import dev.muster.discovery.InvalidInstanceException;
-import dev.muster.ledger.RefusedException;
+import dev.muster.error.MusterException;
 import dev.muster.service.znode.Transaction.Result;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Event;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Refusal;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.RejectedException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -64,7 +64,7 @@ final class CommandBuilder {
       fail(invalid.code(), invalid);
     } catch (InvalidInstanceException | LimitExceededException invalid) {
       fail(KeeperCode.BAD_ARGUMENTS, invalid);
-    } catch (DiscoveryException full) {
+    } catch (MusterException full) {
       fail(KeeperCode.QUOTA_EXCEEDED, full);
     }
   }
@@ -128,7 +128,7 @@ final class CommandBuilder {
   List<Result> rejected(Reply.Refused reply) {
     LOG.debugf("session %x: %s", session.id(), reply.detail());
     if (reply.index() == 0 || reply.why() == Refusal.NO_SESSION) {
-      throw new RefusedException(reply);
+      throw new RejectedException(reply);
     }
     Origin origin = origins.get(reply.index());
     return errors(

@@ -1,11 +1,11 @@
 package dev.muster.service.znode;
 
-import dev.muster.core.Event;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.watch.Changes;
-import dev.muster.watch.Scope;
+import dev.muster.store.core.Event;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.watch.Changes;
+import dev.muster.store.watch.Scope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * there are watches, a subscription to the store advances it too. Thread-safe.
  */
 public final class ConsistentView implements AutoCloseable {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Watches watches = new Watches();
   private volatile State state = State.EMPTY;
 
@@ -47,8 +47,8 @@ public final class ConsistentView implements AutoCloseable {
     }
   }
 
-  ConsistentView(Ledger ledger) {
-    this.ledger = ledger;
+  ConsistentView(ReplicatedStore store) {
+    this.store = store;
   }
 
   public ZnodeSnapshot snapshot() {
@@ -57,7 +57,7 @@ public final class ConsistentView implements AutoCloseable {
 
   private State state() {
     // Without a subscription nothing else advances the view. During a dispatch, wait for it.
-    if ((isDispatching || !isSubscribed.get()) && ledger.local().applied() > state.applied()) {
+    if ((isDispatching || !isSubscribed.get()) && store.local().applied() > state.applied()) {
       advance();
     }
     return state;
@@ -111,7 +111,7 @@ public final class ConsistentView implements AutoCloseable {
   public void advance() {
     List<Runnable> ready = new ArrayList<>();
     synchronized (this) {
-      State target = ledger.local();
+      State target = store.local();
       if (target.applied() > state.applied() && dispatch(target)) {
         state = target;
       }
@@ -137,7 +137,7 @@ public final class ConsistentView implements AutoCloseable {
     long last = target.tree().subtreeRevision(Path.ROOT);
     List<Event> events = new ArrayList<>();
     for (long from = state.revision(); from < last; ) {
-      CompletableFuture<Changes> next = ledger.changes(Scope.SUBTREE, Path.ROOT, from);
+      CompletableFuture<Changes> next = store.changes(Scope.SUBTREE, Path.ROOT, from);
       if (!next.isDone()) { // The change is still being applied.
         var unused = next.thenRun(this::advance);
         return false;
@@ -171,7 +171,7 @@ public final class ConsistentView implements AutoCloseable {
     }
     while (!closed) {
       advance();
-      CompletableFuture<Changes> next = ledger.changes(Scope.SUBTREE, Path.ROOT, state.revision());
+      CompletableFuture<Changes> next = store.changes(Scope.SUBTREE, Path.ROOT, state.revision());
       subscription = next;
       if (!isWatched) { // From here on, the thread that fires the last watch unsubscribes.
         unsubscribe();

@@ -1,7 +1,7 @@
 package dev.muster.service.znode;
 
-import dev.muster.core.Life;
-import dev.muster.core.Limits;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Limits;
 
 /**
  * The kind of node to create.

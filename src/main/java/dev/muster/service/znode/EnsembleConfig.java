@@ -1,15 +1,15 @@
 package dev.muster.service.znode;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Node;
-import dev.muster.duty.Duty;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.ClusterMembership.Role;
-import dev.muster.ledger.ClusterStatus.Member;
-import dev.muster.ledger.Ledger;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.leader.LeaderTask;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.ClusterMembership.Role;
+import dev.muster.store.replicated.ClusterStatus.Member;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  * <p>The lines omit the optional client address. Curator would replace its connect string with
  * those addresses, and a node cannot know whether a client reaches it through TLS or a proxy.
  */
-public final class EnsembleConfig implements Duty {
+public final class EnsembleConfig implements LeaderTask {
   private static final long POLL_MILLIS = 1_000;
 
   /** Elections use the cluster port, but ZooKeeper's parser requires two different ports. */
@@ -33,20 +33,20 @@ public final class EnsembleConfig implements Duty {
 
   private static final Pattern LINE = Pattern.compile("server\\.(\\d{1,9})=(.+):0:[a-z]+\n");
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Supplier<List<Member>> members;
-  private Tenure tenure = new Tenure(0);
+  private LeaderTerm leaderTerm = new LeaderTerm(0);
   private long nextPollMillis;
   private CompletableFuture<?> update = CompletableFuture.completedFuture(null);
 
-  public EnsembleConfig(Ledger ledger, Supplier<List<Member>> members) {
-    this.ledger = ledger;
+  public EnsembleConfig(ReplicatedStore store, Supplier<List<Member>> members) {
+    this.store = store;
     this.members = members;
   }
 
   @Override
-  public void begin(Tenure newTenure) {
-    tenure = newTenure;
+  public void begin(LeaderTerm newTenure) {
+    leaderTerm = newTenure;
     nextPollMillis = 0;
   }
 
@@ -55,10 +55,10 @@ public final class EnsembleConfig implements Duty {
     if (tenureMillis < nextPollMillis || !update.isDone()) {
       return;
     }
-    Node node = ledger.local().tree().find(ZnodePaths.CONFIG);
+    Node node = store.local().tree().find(ZnodePaths.CONFIG);
     if (node != null) { // The first ZooKeeper session creates it.
       nextPollMillis = tenureMillis + POLL_MILLIS;
-      Guard fence = tenure.fence();
+      Guard fence = leaderTerm.fence();
       update = publish(members.get(), node, fence);
     }
   }
@@ -74,8 +74,8 @@ public final class EnsembleConfig implements Duty {
       return CompletableFuture.completedFuture(null);
     }
     String text =
-        servers.isEmpty() ? "" : servers + "version=" + Long.toHexString(ledger.local().revision());
-    return ledger.submit(
+        servers.isEmpty() ? "" : servers + "version=" + Long.toHexString(store.local().revision());
+    return store.submit(
         new Command.Transact(
             List.of(fence, new Guard.Modified(ZnodePaths.CONFIG, node.stat().modifiedRevision())),
             List.of(new Change.SetData(ZnodePaths.CONFIG, Bytes.utf8(text)))));

@@ -1,13 +1,13 @@
 package dev.muster.service.znode;
 
-import dev.muster.core.Acl;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Limits;
-import dev.muster.core.Path;
-import dev.muster.core.State;
+import dev.muster.store.core.Acl;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
 import java.util.List;
 import org.pcollections.TreePMap;
 

@@ -1,6 +1,6 @@
 package dev.muster.service.znode;
 
-import dev.muster.core.Refusal;
+import dev.muster.store.core.Refusal;
 
 /** ZooKeeper's error codes, as in {@code KeeperException.Code}. */
 public final class KeeperCode {

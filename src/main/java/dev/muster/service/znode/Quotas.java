@@ -1,10 +1,10 @@
 package dev.muster.service.znode;
 
 import dev.muster.access.Verb;
-import dev.muster.core.Bytes;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;

@@ -1,15 +1,15 @@
 package dev.muster.service.znode;
 
-import dev.muster.core.Change;
-import dev.muster.core.Guard;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
 import dev.muster.discovery.Discovery;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.Instance;
 import dev.muster.discovery.InstanceKey;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 

@@ -1,20 +1,20 @@
 package dev.muster.service.znode;
 
-import dev.muster.core.Acl;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Guard;
-import dev.muster.core.Life;
-import dev.muster.core.LimitExceededException;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
 import dev.muster.discovery.InstanceKey;
-import dev.muster.ledger.Ledger;
-import dev.muster.namespace.NamespaceNodes;
 import dev.muster.service.Action;
-import dev.muster.tree.Branches;
+import dev.muster.store.core.Acl;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.tree.Branches;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ import org.pcollections.TreePMap;
 public final class Transaction {
   private static final int ANY_VERSION = -1;
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final State state;
   private final Quotas quotas;
   private final ZnodeCaller caller;
@@ -54,9 +54,9 @@ public final class Transaction {
   /** The results, the revision that decided them, and a snapshot at or after that revision. */
   public record Commit(List<Result> results, long revision, ZnodeSnapshot snapshot) {}
 
-  Transaction(Ledger ledger, Quotas quotas, ZnodeCaller caller, ZnodeSession session) {
-    this.ledger = ledger;
-    this.state = ledger.local();
+  Transaction(ReplicatedStore store, Quotas quotas, ZnodeCaller caller, ZnodeSession session) {
+    this.store = store;
+    this.state = store.local();
     this.quotas = quotas;
     this.caller = caller;
     this.session = session.id();
@@ -100,13 +100,13 @@ public final class Transaction {
    * @throws LimitExceededException if the transaction is too large
    */
   public CompletableFuture<Commit> commit() {
-    return ledger.carryOut(command.build()).thenApply(this::committed);
+    return store.propose(command.build()).thenApply(this::committed);
   }
 
-  private Commit committed(Ledger.Applied applied) {
+  private Commit committed(ReplicatedStore.Applied applied) {
     var snapshot = new ZnodeSnapshot(applied.state());
     if (applied.reply() instanceof Reply.Done done) {
-      var events = ledger.events(done.revision()).iterator();
+      var events = store.events(done.revision()).iterator();
       return new Commit(command.applied(state, done, events), done.revision(), snapshot);
     }
     var rejection = (Reply.Refused) applied.reply();

@@ -1,9 +1,9 @@
 package dev.muster.service.znode;
 
-import dev.muster.core.Limits;
-import dev.muster.memory.Account;
-import dev.muster.memory.ClientMemory;
-import dev.muster.memory.Heap;
+import dev.muster.store.core.Limits;
+import dev.muster.store.memory.Account;
+import dev.muster.store.memory.ClientMemory;
+import dev.muster.store.memory.Heap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;

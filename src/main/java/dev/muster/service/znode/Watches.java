@@ -5,12 +5,12 @@ import static dev.muster.service.znode.WatchEvent.CREATED;
 import static dev.muster.service.znode.WatchEvent.DATA_CHANGED;
 import static dev.muster.service.znode.WatchEvent.DELETED;
 
-import dev.muster.core.Acl;
-import dev.muster.core.Event;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
 import dev.muster.discovery.InstanceKey;
+import dev.muster.store.core.Acl;
+import dev.muster.store.core.Event;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

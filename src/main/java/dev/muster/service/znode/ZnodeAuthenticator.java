@@ -1,15 +1,15 @@
 package dev.muster.service.znode;
 
-import dev.muster.access.AccessException;
 import dev.muster.access.ClientCertificate;
 import dev.muster.access.Holder;
 import dev.muster.access.Identity;
 import dev.muster.access.Token;
 import dev.muster.access.Tokens;
-import dev.muster.core.Acl;
+import dev.muster.error.MusterException;
 import dev.muster.service.ConnectionAccess;
 import dev.muster.service.Policy;
 import dev.muster.service.access.AuthenticationService;
+import dev.muster.store.core.Acl;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +81,7 @@ public final class ZnodeAuthenticator {
   private static List<Holder> names(@Nullable X509Certificate certificate) {
     try {
       return certificate == null ? List.of() : ClientCertificate.names(certificate);
-    } catch (AccessException unreadable) {
+    } catch (MusterException unreadable) {
       return List.of();
     }
   }
@@ -90,7 +90,7 @@ public final class ZnodeAuthenticator {
   @Nullable Token findToken(String secret) {
     try {
       return tokens.authenticate(secret);
-    } catch (AccessException invalid) {
+    } catch (MusterException invalid) {
       return null;
     }
   }

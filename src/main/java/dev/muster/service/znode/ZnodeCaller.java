@@ -7,15 +7,15 @@ import dev.muster.access.Token;
 import dev.muster.access.Tokens;
 import dev.muster.access.TreeAddresses;
 import dev.muster.access.Verb;
-import dev.muster.core.Acl;
-import dev.muster.core.Guard;
-import dev.muster.core.Path;
 import dev.muster.discovery.InstanceKey;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.ConnectionAccess;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.Permission;
-import dev.muster.service.ServiceException;
+import dev.muster.store.core.Acl;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Path;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -94,7 +94,7 @@ public final class ZnodeCaller {
   }
 
   private void auditFailedSignIn(ErrorCode code, String message) {
-    access.audit(Action.SIGN_IN, Address.of("access", "me"), new ServiceException(code, message));
+    access.audit(Action.SIGN_IN, Address.of("access", "me"), new MusterException(code, message));
   }
 
   /** Clients that only support digest authentication send their token as the password. */
@@ -204,7 +204,7 @@ public final class ZnodeCaller {
   }
 
   /** Audits a denial, except of an anonymous read, and returns the error for the client. */
-  ZnodeException deny(Action action, Path path, ServiceException reason) {
+  ZnodeException deny(Action action, Path path, MusterException reason) {
     if (action != Action.READ || !access.identity().name().isEmpty()) {
       access.audit(action, TreeAddresses.plain(path.segments()), reason);
     }
@@ -216,7 +216,7 @@ public final class ZnodeCaller {
     return deny(
         action,
         path,
-        new ServiceException(
+        new MusterException(
             ErrorCode.NOT_ALLOWED, "An ACL denies this, or ZooKeeper clients cannot write here."));
   }
 

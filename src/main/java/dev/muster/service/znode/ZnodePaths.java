@@ -1,11 +1,11 @@
 package dev.muster.service.znode;
 
-import dev.muster.core.InvalidPathException;
-import dev.muster.core.LimitExceededException;
-import dev.muster.core.Path;
-import dev.muster.core.State;
 import dev.muster.discovery.InstanceKey;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.store.core.InvalidPathException;
+import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

@@ -1,14 +1,14 @@
 package dev.muster.service.znode;
 
-import dev.muster.core.Acl;
-import dev.muster.core.Bytes;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Session;
-import dev.muster.core.State;
-import dev.muster.namespace.NamespaceNodes;
 import dev.muster.service.Action;
 import dev.muster.service.tree.TreeAccess;
+import dev.muster.store.core.Acl;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Session;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

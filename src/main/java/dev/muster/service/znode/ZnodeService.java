@@ -1,10 +1,10 @@
 package dev.muster.service.znode;
 
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.ledger.ClusterStatus;
-import dev.muster.ledger.Ledger;
-import dev.muster.session.Sessions;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ClusterStatus;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.session.Sessions;
 import java.security.cert.X509Certificate;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -12,18 +12,21 @@ import org.jspecify.annotations.Nullable;
 
 /** The entry point for the ZooKeeper adapter. Thread-safe. */
 public final class ZnodeService {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final ZnodeAuthenticator authenticator;
   private final ConsistentView view;
   private final ZnodeSessions sessions;
   private final Quotas quotas;
 
   public ZnodeService(
-      Ledger ledger, Sessions sessions, ZnodeAuthenticator authenticator, boolean enforcesQuotas) {
-    this.ledger = ledger;
+      ReplicatedStore store,
+      Sessions sessions,
+      ZnodeAuthenticator authenticator,
+      boolean enforcesQuotas) {
+    this.store = store;
     this.authenticator = authenticator;
-    this.view = new ConsistentView(ledger);
-    this.sessions = new ZnodeSessions(ledger, sessions, view);
+    this.view = new ConsistentView(store);
+    this.sessions = new ZnodeSessions(store, sessions, view);
     this.quotas = new Quotas(enforcesQuotas);
   }
 
@@ -40,21 +43,21 @@ public final class ZnodeService {
   }
 
   public Transaction begin(ZnodeCaller caller, ZnodeSession session) {
-    return new Transaction(ledger, quotas, caller, session);
+    return new Transaction(store, quotas, caller, session);
   }
 
   /** A sync costs a log entry, so it needs permission although it returns no data. */
   public boolean maySync(ZnodeCaller caller, @Nullable String path) {
     return caller.canSee(
-        Objects.requireNonNullElse(ZnodePaths.resolve(ledger.local(), path), Path.ROOT));
+        Objects.requireNonNullElse(ZnodePaths.resolve(store.local(), path), Path.ROOT));
   }
 
   /** Returns a revision that includes every acknowledged write, once this node has applied it. */
   public CompletableFuture<Long> sync() {
-    return ledger.fresh().thenApply(State::revision);
+    return store.linearizable().thenApply(State::revision);
   }
 
   public ClusterStatus clusterStatus() {
-    return ledger.status();
+    return store.status();
   }
 }

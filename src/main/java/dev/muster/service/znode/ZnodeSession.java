@@ -1,7 +1,7 @@
 package dev.muster.service.znode;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Guard;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Guard;
 
 /** A session as one connection holds it. Resuming it on another connection changes the holder. */
 public record ZnodeSession(long id, long holder, int timeoutMillis, Bytes password) {

@@ -1,18 +1,18 @@
 package dev.muster.service.znode;
 
-import dev.muster.core.Acl;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.core.Life;
-import dev.muster.core.Reply;
-import dev.muster.core.Session;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.RefusedException;
-import dev.muster.session.SessionException;
-import dev.muster.session.SessionId;
-import dev.muster.session.Sessions;
+import dev.muster.store.core.Acl;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.Session;
+import dev.muster.store.replicated.RejectedException;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.session.SessionErrors;
+import dev.muster.store.session.SessionId;
+import dev.muster.store.session.Sessions;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.List;
@@ -27,12 +27,12 @@ public final class ZnodeSessions {
   /** Stored with each session, and marks it as a ZooKeeper session. */
   private static final String OWNER_PREFIX = "ZooKeeper client at ";
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Sessions sessions;
   private final ConsistentView view;
 
-  ZnodeSessions(Ledger ledger, Sessions sessions, ConsistentView view) {
-    this.ledger = ledger;
+  ZnodeSessions(ReplicatedStore store, Sessions sessions, ConsistentView view) {
+    this.store = store;
     this.sessions = sessions;
     this.view = view;
   }
@@ -45,14 +45,14 @@ public final class ZnodeSessions {
 
   /** Waits briefly for this node to reach the newest revision that a client has seen. */
   public CompletableFuture<?> catchUp(long revision) {
-    return ledger.at(revision).orTimeout(ZnodeLimits.CATCH_UP_MILLIS_MAX, TimeUnit.MILLISECONDS);
+    return store.at(revision).orTimeout(ZnodeLimits.CATCH_UP_MILLIS_MAX, TimeUnit.MILLISECONDS);
   }
 
   public CompletableFuture<ZnodeSession> open(int timeoutMillis, String address) {
     createSystemNodes();
     Command.OpenSession open = sessions.newSession(timeoutMillis, OWNER_PREFIX + address);
     var session = new ZnodeSession(open.id(), 0, timeoutMillis, open.secret());
-    return ledger.submit(open).thenCompose(reply -> whenVisible(revision(reply), session));
+    return store.submit(open).thenCompose(reply -> whenVisible(revision(reply), session));
   }
 
   /** Opens a session that is not replicated, for reading without a quorum. */
@@ -66,11 +66,11 @@ public final class ZnodeSessions {
   public CompletableFuture<ZnodeSession> resume(long id, Bytes password, int timeoutMillis) {
     long holder = ThreadLocalRandom.current().nextLong() | 1; // The first holder is 0.
     var session = new ZnodeSession(id, holder, timeoutMillis, password);
-    Session stored = ledger.local().sessions().get(id);
+    Session stored = store.local().sessions().get(id);
     // It may have just been opened on another node.
     return stored != null
         ? takeOver(stored, session)
-        : ledger.fresh().thenCompose(state -> takeOver(state.sessions().get(id), session));
+        : store.linearizable().thenCompose(state -> takeOver(state.sessions().get(id), session));
   }
 
   private CompletableFuture<ZnodeSession> takeOver(@Nullable Session stored, ZnodeSession session) {
@@ -81,10 +81,10 @@ public final class ZnodeSessions {
     }
     // If the renewal finds that the session has ended, the command is rejected.
     var hold = new Command.HoldSession(session.id(), session.holder());
-    var held = sessions.renew(session.id()).thenCompose(renewed -> ledger.submit(hold));
+    var held = sessions.renew(session.id()).thenCompose(renewed -> store.submit(hold));
     if (stored.ttlMillis() != session.timeoutMillis()) {
       var setTimeout = new Command.SetTimeToLive(session.id(), session.timeoutMillis());
-      held = held.thenCompose(reply -> ledger.submit(setTimeout));
+      held = held.thenCompose(reply -> store.submit(setTimeout));
     }
     return held.thenCompose(
         reply ->
@@ -98,28 +98,28 @@ public final class ZnodeSessions {
         .thenAccept(
             renewed -> {
               if (!renewed) {
-                throw SessionException.noSession(SessionId.format(session.id()));
+                throw SessionErrors.noSession(SessionId.format(session.id()));
               }
             });
   }
 
   /** Returns false if the session has ended or moved to another connection. */
   public boolean isHeld(ZnodeSession session) {
-    Session stored = ledger.local().sessions().get(session.id());
+    Session stored = store.local().sessions().get(session.id());
     return stored != null && stored.holder() == session.holder();
   }
 
   /** Ends a session unless it has moved, and returns the revision. */
   public CompletableFuture<Long> close(ZnodeSession session) {
     var close = new Command.CloseSessions(List.of(session.guard()), List.of(session.id()));
-    return ledger.submit(close).thenApply(ZnodeSessions::revision);
+    return store.submit(close).thenApply(ZnodeSessions::revision);
   }
 
   /** Commands apply in order, so a session that is opened next finds these nodes. */
   private void createSystemNodes() {
-    if (ledger.local().tree().find(ZnodePaths.CONFIG) == null) {
+    if (store.local().tree().find(ZnodePaths.CONFIG) == null) {
       var unused =
-          ledger.submit(
+          store.submit(
               new Command.Transact(
                   List.of(new Guard.Absent(ZnodePaths.CONFIG)),
                   List.of(
@@ -139,6 +139,6 @@ public final class ZnodeSessions {
     if (reply instanceof Reply.Done done) {
       return done.revision();
     }
-    throw new RefusedException((Reply.Refused) reply);
+    throw new RejectedException((Reply.Refused) reply);
   }
 }

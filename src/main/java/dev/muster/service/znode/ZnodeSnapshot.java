@@ -1,8 +1,8 @@
 package dev.muster.service.znode;
 
-import dev.muster.core.Node;
-import dev.muster.core.Session;
-import dev.muster.core.State;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Session;
+import dev.muster.store.core.State;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

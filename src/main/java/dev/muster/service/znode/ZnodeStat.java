@@ -1,7 +1,7 @@
 package dev.muster.service.znode;
 
-import dev.muster.core.Node;
-import dev.muster.core.Stat;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Stat;
 
 /** A znode's metadata. */
 public record ZnodeStat(Stat stat, int dataLength, int children) {

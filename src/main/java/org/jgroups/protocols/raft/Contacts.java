@@ -1,7 +1,7 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.raft.membership.Configuration;
-import dev.muster.raft.membership.MemberHealth;
+import dev.muster.store.raft.membership.Configuration;
+import dev.muster.store.raft.membership.MemberHealth;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

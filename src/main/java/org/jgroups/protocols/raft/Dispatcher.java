@@ -1,7 +1,7 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.raft.log.NoSpaceException;
-import dev.muster.raft.membership.Configuration;
+import dev.muster.store.raft.log.NoSpaceException;
+import dev.muster.store.raft.membership.Configuration;
 import java.util.Objects;
 import org.jgroups.Address;
 import org.jgroups.Message;

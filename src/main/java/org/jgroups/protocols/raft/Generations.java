@@ -1,7 +1,7 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.raft.SmallFile;
-import dev.muster.raft.membership.Configuration;
+import dev.muster.store.raft.SmallFile;
+import dev.muster.store.raft.membership.Configuration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

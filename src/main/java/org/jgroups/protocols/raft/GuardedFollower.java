@@ -1,8 +1,8 @@
 package org.jgroups.protocols.raft;
 
-import static dev.muster.raft.log.DurableLog.UNKNOWN_TERM;
+import static dev.muster.store.raft.log.DurableLog.UNKNOWN_TERM;
 
-import dev.muster.raft.log.DurableLog;
+import dev.muster.store.raft.log.DurableLog;
 import java.util.ArrayList;
 import java.util.List;
 import org.jgroups.Address;

@@ -1,9 +1,9 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.raft.RaftStatus;
-import dev.muster.raft.RaftStatus.Progress;
-import dev.muster.raft.log.DurableLog;
-import dev.muster.raft.log.SnapshotFile;
+import dev.muster.store.raft.RaftStatus;
+import dev.muster.store.raft.RaftStatus.Progress;
+import dev.muster.store.raft.log.DurableLog;
+import dev.muster.store.raft.log.SnapshotFile;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;

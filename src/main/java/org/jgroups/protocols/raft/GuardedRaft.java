@@ -1,14 +1,14 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.raft.Halt;
-import dev.muster.raft.RaftListener;
-import dev.muster.raft.RaftStatus;
-import dev.muster.raft.ReplicatedMachine;
-import dev.muster.raft.Standing;
-import dev.muster.raft.log.DurableLog;
-import dev.muster.raft.log.NoSpaceException;
-import dev.muster.raft.membership.Configuration;
-import dev.muster.raft.membership.MembershipChange;
+import dev.muster.store.raft.Halt;
+import dev.muster.store.raft.RaftListener;
+import dev.muster.store.raft.RaftStatus;
+import dev.muster.store.raft.ReplicatedMachine;
+import dev.muster.store.raft.Standing;
+import dev.muster.store.raft.log.DurableLog;
+import dev.muster.store.raft.log.NoSpaceException;
+import dev.muster.store.raft.membership.Configuration;
+import dev.muster.store.raft.membership.MembershipChange;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.raft.RaftStatus.Progress;
+import dev.muster.store.raft.RaftStatus.Progress;
 import java.util.ArrayDeque;
 import org.jgroups.Address;
 import org.jspecify.annotations.NullMarked;

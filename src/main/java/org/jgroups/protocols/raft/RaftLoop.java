@@ -1,6 +1,6 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.raft.log.NoSpaceException;
+import dev.muster.store.raft.log.NoSpaceException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

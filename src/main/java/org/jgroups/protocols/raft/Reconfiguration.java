@@ -1,9 +1,9 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.raft.membership.ChangeFailures;
-import dev.muster.raft.membership.Configuration;
-import dev.muster.raft.membership.MemberHealth;
-import dev.muster.raft.membership.MembershipChange;
+import dev.muster.store.raft.membership.ChangeFailures;
+import dev.muster.store.raft.membership.Configuration;
+import dev.muster.store.raft.membership.MemberHealth;
+import dev.muster.store.raft.membership.MembershipChange;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;

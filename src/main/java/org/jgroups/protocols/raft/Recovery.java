@@ -1,9 +1,9 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.raft.log.DurableLog;
-import dev.muster.raft.log.SnapshotFile;
-import dev.muster.raft.log.SnapshotSink;
-import dev.muster.raft.membership.Configuration;
+import dev.muster.store.raft.log.DurableLog;
+import dev.muster.store.raft.log.SnapshotFile;
+import dev.muster.store.raft.log.SnapshotSink;
+import dev.muster.store.raft.membership.Configuration;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.raft.RaftListener;
-import dev.muster.raft.RaftStatus;
-import dev.muster.raft.log.SnapshotFile;
+import dev.muster.store.raft.RaftListener;
+import dev.muster.store.raft.RaftStatus;
+import dev.muster.store.raft.log.SnapshotFile;
 import java.util.List;
 import java.util.Objects;
 import org.jgroups.Address;

@@ -1,8 +1,8 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.raft.Halt;
-import dev.muster.raft.log.DamagedLogException;
-import dev.muster.raft.log.NoSpaceException;
+import dev.muster.store.raft.Halt;
+import dev.muster.store.raft.log.DamagedLogException;
+import dev.muster.store.raft.log.NoSpaceException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;

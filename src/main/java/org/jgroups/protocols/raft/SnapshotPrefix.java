@@ -1,6 +1,6 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.raft.membership.Configuration;
+import dev.muster.store.raft.membership.Configuration;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

@@ -1,7 +1,7 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.raft.log.NoSpaceException;
-import dev.muster.raft.log.SnapshotSink;
+import dev.muster.store.raft.log.NoSpaceException;
+import dev.muster.store.raft.log.SnapshotSink;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.jgroups.Address;

@@ -1,6 +1,6 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.raft.log.SnapshotFile;
+import dev.muster.store.raft.log.SnapshotFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;

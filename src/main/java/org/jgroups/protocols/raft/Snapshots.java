@@ -1,11 +1,11 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.raft.ReplicatedMachine;
-import dev.muster.raft.log.DurableLog;
-import dev.muster.raft.log.NoSpaceException;
-import dev.muster.raft.log.SnapshotFile;
-import dev.muster.raft.log.SnapshotSink;
-import dev.muster.raft.membership.Configuration;
+import dev.muster.store.raft.ReplicatedMachine;
+import dev.muster.store.raft.log.DurableLog;
+import dev.muster.store.raft.log.NoSpaceException;
+import dev.muster.store.raft.log.SnapshotFile;
+import dev.muster.store.raft.log.SnapshotSink;
+import dev.muster.store.raft.membership.Configuration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;

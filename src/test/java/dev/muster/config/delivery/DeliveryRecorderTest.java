@@ -19,21 +19,21 @@ import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.config.rollout.Rollouts;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.duty.NodeReaper;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Precondition;
-import dev.muster.ledger.UnavailableException;
-import dev.muster.selector.Selector;
+import dev.muster.format.selector.Selector;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.leader.NodeReaper;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.UnavailableException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,44 +54,44 @@ class DeliveryRecorderTest {
   private static final Precondition NONE = new Precondition.None();
 
   private long clockMillis = 1_000_000;
-  private final LocalLedger ledger = new LocalLedger(() -> clockMillis, Runnable::run);
+  private final LocalStore store = new LocalStore(() -> clockMillis, Runnable::run);
   private final Queue<Runnable> later = new ArrayDeque<>();
   private final DeliveryRecorder one = notes("one");
   private final DeliveryRecorder two = notes("two");
 
   private DeliveryRecorder notes(String node) {
     return new DeliveryRecorder(
-        ledger, node, () -> clockMillis, (task, delayMillis) -> later.add(task), () -> {});
+        store, node, () -> clockMillis, (task, delayMillis) -> later.add(task), () -> {});
   }
 
   /** An item that is older than what is left of its history: any revision may have been one. */
   @BeforeEach
   void publish() {
-    Namespaces namespaces = new Namespaces(ledger);
+    Namespaces namespaces = new Namespaces(store);
     namespaces.put("n", "", NONE).join();
-    while (ledger.local().revision() < 200) {
-      namespaces.put("n", "after " + ledger.local().revision(), NONE).join();
+    while (store.local().revision() < 200) {
+      namespaces.put("n", "after " + store.local().revision(), NONE).join();
     }
     put("a/x", "0");
     put("a/x", "1");
     Path history = Releases.of("n", "a/x");
-    String first = ledger.local().tree().find(history).children().firstKey();
-    ledger
+    String first = store.local().tree().find(history).children().firstKey();
+    store
         .submit(new Command.Transact(List.of(), List.of(new Change.Delete(history.child(first)))))
         .join();
   }
 
   /** Returns the revision that has it. */
   private long put(String item, String content) {
-    new Configs(ledger)
+    new Configs(store)
         .put("n", item, "text/plain", Bytes.utf8(content), Publication.ANONYMOUS, NONE)
         .join();
-    return ledger.local().revision();
+    return store.local().revision();
   }
 
   @AfterEach
   void close() {
-    ledger.close();
+    store.close();
   }
 
   /** The time of all that was to be done later has come. */
@@ -103,7 +103,7 @@ class DeliveryRecorderTest {
 
   private List<String> known() {
     List<String> lines = new ArrayList<>();
-    for (Recipient recipient : Deliveries.recipients(ledger.local(), "n", "a/x")) {
+    for (Recipient recipient : Deliveries.recipients(store.local(), "n", "a/x")) {
       lines.add(
           recipient.words().stream()
               .map(word -> word.revision() + " " + word.result().text() + " " + word.failure())
@@ -160,22 +160,22 @@ class DeliveryRecorderTest {
   void whatIsSentAgainAndAgainIsWrittenOnce() {
     one.sent("n", "a/x", "web", 0, 7);
     pass();
-    long revision = ledger.local().revision();
+    long revision = store.local().revision();
     one.sent("n", "a/x", "web", 0, 7);
     pass();
-    assertEquals(revision, ledger.local().revision());
+    assertEquals(revision, store.local().revision());
   }
 
   @Test
   void whatManySayTogetherIsOneRevision() {
-    long revision = ledger.local().revision();
+    long revision = store.local().revision();
     List<CompletableFuture<Outcome>> told = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
       told.add(say(one, "c-" + i, 7));
     }
     pass();
     told.forEach(each -> assertInstanceOf(Outcome.Written.class, each.join()));
-    assertEquals(revision + 1, ledger.local().revision());
+    assertEquals(revision + 1, store.local().revision());
     assertEquals(100, known().size());
   }
 
@@ -186,7 +186,7 @@ class DeliveryRecorderTest {
       say(one, "c-" + revision, revision);
       pass();
     }
-    Node pages = ledger.local().tree().find(Deliveries.of("n", "a/x").child("one"));
+    Node pages = store.local().tree().find(Deliveries.of("n", "a/x").child("one"));
     assertTrue(pages.children().size() <= ConfigLimits.DELIVERY_PAGES_MAX);
     List<String> known = known();
     assertEquals(4 * ConfigLimits.DELIVERY_PAGES_MAX + 1, known.size());
@@ -207,11 +207,11 @@ class DeliveryRecorderTest {
         one.sent("n", "a/x", "a-rather-long-name-of-a-client-" + i, 0, revision);
       }
       pass();
-      pages = ledger.local().tree().find(Deliveries.of("n", "a/x").child("one"));
+      pages = store.local().tree().find(Deliveries.of("n", "a/x").child("one"));
       assertTrue(pages.subtreeBytes() < 1.2 * ConfigLimits.DELIVERIES_BYTES_MAX);
     }
     assertTrue(pages.subtreeBytes() > ConfigLimits.DELIVERIES_BYTES_MAX / 2, "it was too much");
-    List<Recipient> known = Deliveries.recipients(ledger.local(), "n", "a/x");
+    List<Recipient> known = Deliveries.recipients(store.local(), "n", "a/x");
     assertEquals(2_001, known.size());
     known.forEach(
         each -> assertEquals(each.client().equals("stuck") ? 1 : 40, each.last().revision()));
@@ -234,7 +234,7 @@ class DeliveryRecorderTest {
         pass();
       }
     }
-    State state = ledger.local();
+    State state = store.local();
     var all = Deliveries.of(state, "n", "a/x", 8);
     var failed = all.stream().filter(each -> each.result() == Deliveries.Result.FAILED).toList();
 
@@ -257,15 +257,15 @@ class DeliveryRecorderTest {
       }
     }
     assertTrue(deliveriesBytes() > 0.9 * ConfigLimits.DELIVERIES_BYTES_MAX);
-    assertTrue(Deliveries.find(ledger.local(), "n", "a/x", 7, prefix + 0).isEmpty());
-    assertTrue(Deliveries.find(ledger.local(), "n", "a/x", 7, prefix + 24_999).isPresent());
+    assertTrue(Deliveries.find(store.local(), "n", "a/x", 7, prefix + 0).isEmpty());
+    assertTrue(Deliveries.find(store.local(), "n", "a/x", 7, prefix + 24_999).isPresent());
   }
 
   /** Whoever may read could fill the cluster otherwise. */
   @Test
   void allTogetherHaveAShareOfTheBudget() {
     long share = Limits.DATA_BUDGET_BYTES_MIN / ConfigLimits.DELIVERIES_SHARE;
-    ledger.submit(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_MIN)).join();
+    store.submit(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_MIN)).join();
     long revision = 1;
     while (deliveriesBytes() < share / 2) {
       for (int i = 0; i < 500; i++) {
@@ -274,10 +274,10 @@ class DeliveryRecorderTest {
       revision++;
       pass();
     }
-    long before = ledger.local().revision();
+    long before = store.local().revision();
     one.sent("n", "a/x", "c-0", 0, revision);
     pass();
-    assertEquals(before, ledger.local().revision());
+    assertEquals(before, store.local().revision());
     CompletableFuture<Outcome> told = say(one, "web", 7);
     pass();
     assertInstanceOf(Outcome.Written.class, told.join(), "what clients say has more room");
@@ -296,7 +296,7 @@ class DeliveryRecorderTest {
   }
 
   private long deliveriesBytes() {
-    Node all = ledger.local().tree().find(Deliveries.ALL);
+    Node all = store.local().tree().find(Deliveries.ALL);
     return all == null ? 0 : all.subtreeBytes();
   }
 
@@ -306,11 +306,11 @@ class DeliveryRecorderTest {
         new Command.Transact(
             List.of(),
             List.of(
-                new Change.Ensure(Tenure.PATH.parent(), Life.persistent()),
-                new Change.Put(Tenure.PATH, Bytes.utf8("one"), TreePMap.empty())));
-    Reply.Done claimed = (Reply.Done) ledger.submit(claim).join();
-    NodeReaper reaper = new NodeReaper(ledger, path -> false, 0, () -> clockMillis);
-    reaper.begin(new Tenure(claimed.revision()));
+                new Change.Ensure(LeaderTerm.PATH.parent(), Life.persistent()),
+                new Change.Put(LeaderTerm.PATH, Bytes.utf8("one"), TreePMap.empty())));
+    Reply.Done claimed = (Reply.Done) store.submit(claim).join();
+    NodeReaper reaper = new NodeReaper(store, path -> false, 0, () -> clockMillis);
+    reaper.begin(new LeaderTerm(claimed.revision()));
     reaper.tick(0);
   }
 
@@ -339,7 +339,7 @@ class DeliveryRecorderTest {
       }
       List<String> known = known();
       clockMillis += quarterMillis;
-      ledger.submit(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_DEFAULT)).join(); // a tick
+      store.submit(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_DEFAULT)).join(); // a tick
       assertEquals(known, known());
       reap();
       if (quarter >= keptQuarters && quarter <= speaking) {
@@ -359,15 +359,15 @@ class DeliveryRecorderTest {
     int written = 0;
     for (int minute = 0; minute < 3 * 24 * 60; minute++) {
       clockMillis += 60_000;
-      long before = ledger.local().revision();
+      long before = store.local().revision();
       for (String client : List.of("cart", "web", "zoo")) {
         if (one.isTurnOf(client)) { // as each of its polls asks
           one.has("n", "a/x", client, 7);
           pass();
         }
       }
-      written += ledger.local().revision() > before ? 1 : 0;
-      ledger.submit(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_DEFAULT)).join(); // a tick
+      written += store.local().revision() > before ? 1 : 0;
+      store.submit(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_DEFAULT)).join(); // a tick
       assertEquals(List.of("cart: 7 received", "web: 7 applied", "zoo: 7 failed no pool"), known());
     }
     assertTrue(written <= 18, written + " times");
@@ -382,15 +382,15 @@ class DeliveryRecorderTest {
 
   @Test
   void whatIsSentWhileThereIsNoLeaderIsWrittenLater() {
-    ledger.stall();
+    store.stall();
     one.sent("n", "a/x", "web", 0, 7);
     pass();
-    ledger.giveUp(UnavailableException.Outcome.NOT_DONE);
+    store.giveUp(UnavailableException.Outcome.NOT_DONE);
     CompletableFuture<Outcome> told = say(one, "cart", 7);
     pass();
-    ledger.giveUp(UnavailableException.Outcome.NOT_DONE);
+    store.giveUp(UnavailableException.Outcome.NOT_DONE);
     assertThrows(CompletionException.class, told::join, "who says something is told");
-    ledger.resume();
+    store.resume();
     pass();
     assertEquals(List.of("web: 7 received"), known());
   }
@@ -424,13 +424,13 @@ class DeliveryRecorderTest {
 
   @Test
   void aRolloutThatIsOverMayHaveHadItsRevision() {
-    Rollouts rollouts = new Rollouts(ledger);
+    Rollouts rollouts = new Rollouts(store);
     put("y", "1");
     Content next = new Content("text/plain", Bytes.utf8("2"));
     Audience few = new Audience(5, Selector.all(), new TreeSet<>(), List.of());
     RolloutPlan plan = RolloutPlan.of(few, RolloutSteps.NONE, 0);
     rollouts.put("n", "y", next, plan, 0, Publication.ANONYMOUS, NONE).join();
-    long given = ledger.local().revision();
+    long given = store.local().revision();
     rollouts.drop("n", "y", NONE).join();
     CompletableFuture<Outcome> told = one.said("n", "y", "web", given, "no pool");
     pass();
@@ -440,12 +440,12 @@ class DeliveryRecorderTest {
   @Test
   void aNodeThatIsBehindLearnsOfTheRevisionFirst() {
     long seen = put("y", "1");
-    ledger.holdBack();
-    new Configs(ledger).put("n", "y", "text/plain", Bytes.utf8("2"), Publication.ANONYMOUS, NONE);
+    store.holdBack();
+    new Configs(store).put("n", "y", "text/plain", Bytes.utf8("2"), Publication.ANONYMOUS, NONE);
     CompletableFuture<Outcome> told = one.said("n", "y", "web", seen + 1, null);
     pass();
     assertFalse(told.isDone());
-    ledger.catchUp();
+    store.catchUp();
     pass();
     assertInstanceOf(Outcome.Written.class, told.join());
   }
@@ -454,7 +454,7 @@ class DeliveryRecorderTest {
   void aNewNamespaceKnowsNothingOfAFormerOne() {
     say(one, "web", 7);
     pass();
-    Namespaces namespaces = new Namespaces(ledger);
+    Namespaces namespaces = new Namespaces(store);
     namespaces.delete("n", true, NONE).join();
     publish();
     assertEquals(List.of(), known());
@@ -470,10 +470,10 @@ class DeliveryRecorderTest {
       one.sent("n", "a/x", "c-" + i, 0, 7);
     }
     CompletableFuture<Outcome> told = one.said("n", "y", "web", revision, null);
-    ledger.stall();
+    store.stall();
     CompletableFuture<Void> finished = one.finish();
     one.sent("n", "a/x", "late", 0, 7);
-    ledger.resume();
+    store.resume();
     assertInstanceOf(Outcome.Written.class, told.join());
     assertFalse(finished.isDone(), "one is left");
     pass();
@@ -488,6 +488,6 @@ class DeliveryRecorderTest {
     one.close();
     assertThrows(CompletionException.class, told::join);
     assertThrows(CompletionException.class, say(one, "web", 7)::join);
-    assertNull(ledger.local().tree().find(Deliveries.ALL));
+    assertNull(store.local().tree().find(Deliveries.ALL));
   }
 }

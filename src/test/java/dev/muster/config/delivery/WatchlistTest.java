@@ -10,15 +10,15 @@ import dev.muster.config.delivery.Watchlist.Difference;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.Audience.Recipient;
-import dev.muster.core.Bytes;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Precondition;
-import dev.muster.namespace.NamespaceNodes;
-import dev.muster.watch.Changes;
-import dev.muster.watch.Scope;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.watch.Changes;
+import dev.muster.store.watch.Scope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,14 +38,14 @@ class WatchlistTest {
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void differencesAreThoseOfEachItem(long seed) throws Exception {
     Random random = new Random(seed);
-    try (LocalLedger ledger = new LocalLedger()) {
-      Configs configs = new Configs(ledger);
-      new Namespaces(ledger).put("n", "", new Precondition.None()).get();
-      new Namespaces(ledger).put("n-2", "", new Precondition.None()).get();
+    try (LocalStore store = new LocalStore()) {
+      Configs configs = new Configs(store);
+      new Namespaces(store).put("n", "", new Precondition.None()).get();
+      new Namespaces(store).put("n-2", "", new Precondition.None()).get();
       List<State> states = new ArrayList<>();
       for (int i = 0; i < 60; i++) {
         write(configs, random);
-        states.add(ledger.local());
+        states.add(store.local());
       }
       State had = states.get(random.nextInt(states.size()));
       SortedMap<Path, Long> known = new TreeMap<>();
@@ -59,7 +59,7 @@ class WatchlistTest {
       known.put(Configs.path("n", "z"), revision(had, "n", "z"));
       Watchlist list = Watchlist.of(known);
       assertEquals(List.of(), list.differences(had, Recipient.ANYBODY));
-      State now = ledger.local();
+      State now = store.local();
       List<String> expected = new ArrayList<>();
       known.forEach(
           (path, revision) -> {
@@ -80,7 +80,7 @@ class WatchlistTest {
       assertEquals(order.stream().sorted().toList(), order);
       if (!expected.isEmpty()) {
         Changes changes =
-            ledger.changes(Scope.SUBTREE, NamespaceNodes.CONFIG, had.revision()).getNow(null);
+            store.changes(Scope.SUBTREE, NamespaceNodes.CONFIG, had.revision()).getNow(null);
         assertTrue(list.concerns((Changes.Batch) changes));
       }
       assertFalse(list.concerns(new Changes.Batch(now.revision(), List.of())));

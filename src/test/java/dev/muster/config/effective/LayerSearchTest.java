@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.effective.EffectiveException.Reason;
+import dev.muster.error.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -24,10 +24,10 @@ class LayerSearchTest {
     shop.close();
   }
 
-  private EffectiveException refused(Reason reason, String app, String... profiles) {
+  private EffectiveException refused(ErrorCode reason, String app, String... profiles) {
     EffectiveException refused =
         assertThrows(EffectiveException.class, () -> shop.effective(app, profiles));
-    assertEquals(reason, refused.reason(), refused.detail());
+    assertEquals(reason, refused.code(), refused.detail());
     return refused;
   }
 
@@ -137,13 +137,13 @@ class LayerSearchTest {
     shop.put("application.yaml", "x: 1\nmuster.include: a.yaml")
         .put("a.yaml", "muster.include: b.yaml")
         .put("b.yaml", "\nmuster.include: a.yaml?");
-    EffectiveException refused = refused(Reason.REFERENCE_CYCLE, "checkout");
+    EffectiveException refused = refused(ErrorCode.REFERENCE_CYCLE, "checkout");
     assertTrue(refused.detail().endsWith("a.yaml -> b.yaml -> a.yaml"), refused.detail());
-    assertEquals(List.of("a.yaml", "b.yaml", "a.yaml"), refused.facts().get("cycle"));
+    assertEquals(List.of("a.yaml", "b.yaml", "a.yaml"), refused.members().get("cycle"));
     assertEquals(
         List.of(
             new EffectiveException.Place("a.yaml", 1), new EffectiveException.Place("b.yaml", 2)),
-        refused.facts().get("places"));
+        refused.members().get("places"));
   }
 
   @ParameterizedTest
@@ -151,18 +151,18 @@ class LayerSearchTest {
   void whatIsIncludedMustBeThere(String name) {
     shop.put("shared/x.yaml", "k: 1")
         .put("checkout/application.yaml", "k: 1\nmuster.include: " + name);
-    EffectiveException refused = refused(Reason.UNKNOWN_INCLUDE, "checkout");
-    assertEquals("checkout/application.yaml", refused.facts().get("item"));
-    assertEquals(2, refused.facts().get("line"));
-    assertEquals(name, refused.facts().get("include"));
+    EffectiveException refused = refused(ErrorCode.UNKNOWN_INCLUDE, "checkout");
+    assertEquals("checkout/application.yaml", refused.members().get("item"));
+    assertEquals(2, refused.members().get("line"));
+    assertEquals(name, refused.members().get("include"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"muster.include.a: b", "muster: {include: [{a: b}]}"})
   void whatIsNoListOfNamesIncludesNothing(String include) {
     shop.put("checkout/application.yaml", "k: 1\n" + include);
-    EffectiveException refused = refused(Reason.UNREADABLE_LAYER, "checkout");
-    assertEquals(2, refused.facts().get("line"));
+    EffectiveException refused = refused(ErrorCode.UNREADABLE_LAYER, "checkout");
+    assertEquals(2, refused.members().get("line"));
   }
 
   @Test
@@ -173,12 +173,12 @@ class LayerSearchTest {
           "muster.include=s" + (i + 1) + ".properties, s" + (i + 1) + ".properties");
     }
     shop.put("s14.properties", "k=v").put("application.properties", "muster.include=s0.properties");
-    refused(Reason.TOO_LARGE, "a");
+    refused(ErrorCode.EFFECTIVE_TOO_LARGE, "a");
     for (int i = 0; i < 40; i++) {
       shop.put("t" + i + ".properties", "muster.include=t" + (i + 1) + ".properties?");
     }
     shop.put("application.properties", "muster.include=t0.properties");
-    refused(Reason.TOO_LARGE, "a");
+    refused(ErrorCode.EFFECTIVE_TOO_LARGE, "a");
   }
 
   @Test
@@ -186,15 +186,15 @@ class LayerSearchTest {
     shop.put("application.yaml", "text/plain", "a: 1", Map.of());
     assertEquals("a=1", Shop.text(shop.effective("x")));
     shop.put("application.yaml", "a: 1\n---\n- 2\n");
-    EffectiveException refused = refused(Reason.UNREADABLE_LAYER, "x");
-    assertEquals("application.yaml", refused.facts().get("item"));
-    assertEquals(3, refused.facts().get("line"));
+    EffectiveException refused = refused(ErrorCode.UNREADABLE_LAYER, "x");
+    assertEquals("application.yaml", refused.members().get("item"));
+    assertEquals(3, refused.members().get("line"));
     shop.put("application.yaml", "- 1\n");
-    refused(Reason.UNREADABLE_LAYER, "x");
+    refused(ErrorCode.UNREADABLE_LAYER, "x");
     shop.put("application.yaml", "text/plain; charset=no-such", "a: 1", Map.of());
-    refused(Reason.UNREADABLE_LAYER, "x");
+    refused(ErrorCode.UNREADABLE_LAYER, "x");
     shop.put("application.yaml", "muster.include: image.bin").put("image.bin", "x");
-    assertEquals("image.bin", refused(Reason.UNREADABLE_LAYER, "x").facts().get("item"));
+    assertEquals("image.bin", refused(ErrorCode.UNREADABLE_LAYER, "x").members().get("item"));
     shop.put("application.yaml", "# nothing\n");
     assertEquals("", Shop.text(shop.effective("x")));
   }
@@ -302,7 +302,7 @@ class LayerSearchTest {
     shop.put("application.yaml", megabytes);
     assertTrue(shop.layers("x").extent().chars() > 9_000_000);
     shop.put("x/application.yaml", megabytes);
-    refused(Reason.TOO_LARGE, "x");
+    refused(ErrorCode.EFFECTIVE_TOO_LARGE, "x");
   }
 
   @Test
@@ -314,6 +314,6 @@ class LayerSearchTest {
       includes.append("s").append(i).append(".yaml,");
     }
     shop.put("application.yaml", includes.toString());
-    refused(Reason.TOO_LARGE, "a");
+    refused(ErrorCode.EFFECTIVE_TOO_LARGE, "a");
   }
 }

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.muster.config.item.Content;
-import dev.muster.core.Bytes;
-import dev.muster.core.State;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.State;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -94,7 +94,7 @@ class ProfilesTest {
         "application.yml", "k: 1\n---\nspring.config.activate.on-profile: '" + expression + "'");
     assertEquals(
         Map.of("item", "application.yml", "line", 3),
-        assertThrows(EffectiveException.class, () -> shop.layers("cart")).facts());
+        assertThrows(EffectiveException.class, () -> shop.layers("cart")).members());
   }
 
   @Test

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.effective.Effective.Unresolved;
 import dev.muster.config.effective.EffectiveException.Place;
-import dev.muster.config.effective.EffectiveException.Reason;
+import dev.muster.error.ErrorCode;
 import dev.muster.format.Property.Kind;
 import java.time.Duration;
 import java.util.List;
@@ -109,16 +109,16 @@ class ReferencesTest {
     shop.put("application.yaml", "a: x${b}\nok: '${ok2:${a}}'\nok2: 1")
         .put("x/application.yaml", "\nb: ${none:${a}}");
     EffectiveException refused = assertThrows(EffectiveException.class, () -> shop.effective("x"));
-    assertEquals(Reason.REFERENCE_CYCLE, refused.reason());
-    assertEquals(List.of("a", "b", "a"), refused.facts().get("cycle"));
+    assertEquals(ErrorCode.REFERENCE_CYCLE, refused.code());
+    assertEquals(List.of("a", "b", "a"), refused.members().get("cycle"));
     assertEquals(
         List.of(new Place("application.yaml", 1), new Place("x/application.yaml", 2)),
-        refused.facts().get("places"));
+        refused.members().get("places"));
     shop.put("x/application.yaml", "b: 1");
     assertEquals("x1", shop.effective("x").properties().get("a").property().value());
     shop.put("x/application.yaml", "b: ${b}");
     refused = assertThrows(EffectiveException.class, () -> shop.effective("x"));
-    assertEquals(List.of("b", "b"), refused.facts().get("cycle"));
+    assertEquals(List.of("b", "b"), refused.members().get("cycle"));
   }
 
   @Test
@@ -189,9 +189,10 @@ class ReferencesTest {
   void whatNoReferenceOfHoconCanSayIsRefused(String content) {
     shop.put("x/application.conf", "ok = 1\n" + content);
     EffectiveException refused = assertThrows(EffectiveException.class, () -> shop.effective("x"));
-    assertEquals(Reason.UNREADABLE_LAYER, refused.reason(), refused.detail());
+    assertEquals(ErrorCode.UNREADABLE_LAYER, refused.code(), refused.detail());
     assertTrue(
-        content.startsWith("w = ${a}x") || (int) refused.facts().get("line") > 1, refused.detail());
+        content.startsWith("w = ${a}x") || (int) refused.members().get("line") > 1,
+        refused.detail());
   }
 
   @Test
@@ -226,7 +227,7 @@ class ReferencesTest {
 
   private void tooLarge() {
     EffectiveException refused = assertThrows(EffectiveException.class, () -> shop.effective("x"));
-    assertEquals(Reason.TOO_LARGE, refused.reason(), refused.detail());
+    assertEquals(ErrorCode.EFFECTIVE_TOO_LARGE, refused.code(), refused.detail());
     assertTrue(refused.detail().contains("exceeds the limit"), refused.detail());
   }
 

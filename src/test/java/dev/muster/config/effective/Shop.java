@@ -6,16 +6,16 @@ import dev.muster.config.Namespaces;
 import dev.muster.config.item.Configs;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
 import dev.muster.format.Format;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.LocalStore;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,7 +27,7 @@ final class Shop implements AutoCloseable {
   static final String NAMESPACE = "shop";
 
   final EffectiveConfigs configs = new EffectiveConfigs(new Secrets(MasterKeys.NONE));
-  private final LocalLedger ledger = new LocalLedger();
+  private final LocalStore store = new LocalStore();
 
   Shop() {
     submit(new Change.Ensure(Path.of("/config/shop"), Life.persistent()));
@@ -45,11 +45,11 @@ final class Shop implements AutoCloseable {
   }
 
   State state() {
-    return ledger.local();
+    return store.local();
   }
 
   private long submit(Change... changes) {
-    Reply reply = ledger.submit(new Command.Transact(List.of(), List.of(changes))).join();
+    Reply reply = store.submit(new Command.Transact(List.of(), List.of(changes))).join();
     return assertInstanceOf(Reply.Done.class, reply, reply::toString).revision();
   }
 
@@ -115,6 +115,6 @@ final class Shop implements AutoCloseable {
 
   @Override
   public void close() {
-    ledger.close();
+    store.close();
   }
 }

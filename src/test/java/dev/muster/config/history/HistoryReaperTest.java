@@ -10,16 +10,16 @@ import dev.muster.config.Outcome;
 import dev.muster.config.Quota;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Publication;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Reply;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Precondition;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Reply;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Precondition;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -30,20 +30,20 @@ class HistoryReaperTest {
   private static final long DAY = TimeUnit.DAYS.toMillis(1);
   private long clockMillis = 1_000 * DAY;
   private long tenureMillis;
-  private final LocalLedger ledger = new LocalLedger(() -> clockMillis, Runnable::run);
-  private final Namespaces namespaces = new Namespaces(ledger);
-  private final Configs configs = new Configs(ledger);
-  private final HistoryReaper reaper = new HistoryReaper(ledger, () -> clockMillis);
+  private final LocalStore store = new LocalStore(() -> clockMillis, Runnable::run);
+  private final Namespaces namespaces = new Namespaces(store);
+  private final Configs configs = new Configs(store);
+  private final HistoryReaper reaper = new HistoryReaper(store, () -> clockMillis);
 
   @BeforeEach
   void begin() {
     keep(null, null, null);
-    reaper.begin(new Tenure(claim()));
+    reaper.begin(new LeaderTerm(claim()));
   }
 
   @AfterEach
   void close() {
-    ledger.close();
+    store.close();
   }
 
   private long claim() {
@@ -51,10 +51,10 @@ class HistoryReaperTest {
         new Command.Transact(
             List.of(),
             List.of(
-                new Change.Ensure(Tenure.PATH.parent(), Life.persistent()),
+                new Change.Ensure(LeaderTerm.PATH.parent(), Life.persistent()),
                 new Change.Put(
-                    Tenure.PATH, Bytes.utf8("n1"), Change.attributes(java.util.Map.of()))));
-    return ((Reply.Done) ledger.submit(claim).join()).revision();
+                    LeaderTerm.PATH, Bytes.utf8("n1"), Change.attributes(java.util.Map.of()))));
+    return ((Reply.Done) store.submit(claim).join()).revision();
   }
 
   private void keep(Integer releasesMax, Integer days, Integer deletedDays) {
@@ -92,13 +92,13 @@ class HistoryReaperTest {
   }
 
   private List<Long> releases(String item) {
-    return Releases.page(ledger.local(), "n", item, Long.MAX_VALUE, 10_000).releases().stream()
+    return Releases.page(store.local(), "n", item, Long.MAX_VALUE, 10_000).releases().stream()
         .map(Releases.Release::number)
         .toList();
   }
 
   private String at(String item, long millis) {
-    Releases.Release release = Releases.at(ledger.local(), "n", item, millis);
+    Releases.Release release = Releases.at(store.local(), "n", item, millis);
     return release == null ? null : release.content().utf8();
   }
 
@@ -184,8 +184,8 @@ class HistoryReaperTest {
     clockMillis += 1;
     pass();
     assertEquals(List.of(), releases("x"));
-    assertNull(ledger.local().tree().find(Releases.of("n", "x")));
-    assertNotNull(ledger.local().tree().find(Releases.of("n", "stays")));
+    assertNull(store.local().tree().find(Releases.of("n", "x")));
+    assertNotNull(store.local().tree().find(Releases.of("n", "stays")));
   }
 
   @Test
@@ -236,7 +236,7 @@ class HistoryReaperTest {
     pass();
     Outcome deleted = namespaces.delete("n", true, new Precondition.None()).join();
     assertTrue(deleted instanceof Outcome.Deleted, deleted.toString());
-    assertNull(NamespaceNodes.find(ledger.local(), "n"));
+    assertNull(NamespaceNodes.find(store.local(), "n"));
     int ticks = 0;
     for (long left = remains(); left > 0; left = remains()) {
       Outcome refused = namespaces.put("n", "", new Precondition.None()).join();
@@ -279,7 +279,7 @@ class HistoryReaperTest {
     long claim = claim();
     reaper.tick(++tenureMillis);
     assertEquals(left, remains(), "not this one any more");
-    reaper.begin(new Tenure(claim));
+    reaper.begin(new LeaderTerm(claim));
     for (int i = 0; i < 20; i++) {
       reaper.tick(++tenureMillis);
     }
@@ -287,11 +287,11 @@ class HistoryReaperTest {
   }
 
   private long remains() {
-    Node histories = ledger.local().tree().find(Releases.of("n"));
+    Node histories = store.local().tree().find(Releases.of("n"));
     return histories == null ? 0 : histories.subtreeNodes();
   }
 
   private int deleted() {
-    return Histories.page(ledger.local(), "n", "", 100_000, true).histories().size();
+    return Histories.page(store.local(), "n", "", 100_000, true).histories().size();
   }
 }

@@ -11,16 +11,16 @@ import dev.muster.config.history.RecentChanges.Selection;
 import dev.muster.config.history.RecentChanges.Wanted;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Publication;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Node;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Precondition;
-import dev.muster.namespace.NamespaceNodes;
-import dev.muster.namespace.Segments;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.namespace.Segments;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Precondition;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -39,18 +39,18 @@ class RecentChangesTest {
   private static final List<String> ITEMS = List.of("x", "x/y", "x%2Fy", "x/z.yaml", "y", "é");
   private static final List<String> AUTHORS = List.of("", "ann", "bob");
 
-  private final LocalLedger ledger = new LocalLedger();
-  private final Configs configs = new Configs(ledger);
+  private final LocalStore store = new LocalStore();
+  private final Configs configs = new Configs(store);
 
   @AfterEach
   void close() {
-    ledger.close();
+    store.close();
   }
 
   private void createNamespaces() {
     for (String namespace : NAMESPACES) {
       Retention.Update few = new Retention.Update(3, null, null);
-      new Namespaces(ledger)
+      new Namespaces(store)
           .put(namespace, new Namespaces.Wish("", few, null, Quota.Wish.NONE), ANY)
           .join();
     }
@@ -81,7 +81,7 @@ class RecentChangesTest {
     for (String namespace : NAMESPACES) {
       for (String item : ITEMS) {
         if (random.nextInt(3) == 0) {
-          Releases.addDeletion(ledger.local(), Configs.path(namespace, item), by, changes);
+          Releases.addDeletion(store.local(), Configs.path(namespace, item), by, changes);
         }
       }
     }
@@ -90,7 +90,7 @@ class RecentChangesTest {
 
   /** A history whose node has changed, though it has no new release. */
   private void dropOldest(String namespace, String item) {
-    Node history = ledger.local().tree().find(Releases.of(namespace, item));
+    Node history = store.local().tree().find(Releases.of(namespace, item));
     if (history != null && history.children().size() > 1) {
       String oldest = history.children().firstKey();
       submit(List.of(new Change.Delete(Releases.of(namespace, item).child(oldest))));
@@ -99,7 +99,7 @@ class RecentChangesTest {
 
   private void submit(List<Change> changes) {
     assertInstanceOf(
-        Reply.Done.class, ledger.submit(new Command.Transact(List.of(), changes)).join());
+        Reply.Done.class, store.submit(new Command.Transact(List.of(), changes)).join());
   }
 
   private static List<Place> scan(State state, Selection selection) {
@@ -145,7 +145,7 @@ class RecentChangesTest {
     List<Place> read = new ArrayList<>();
     Place next = null;
     do {
-      RecentChanges.Page page = RecentChanges.page(ledger.local(), after(next, selection));
+      RecentChanges.Page page = RecentChanges.page(store.local(), after(next, selection));
       assertTrue(page.changes().size() <= selection.limit());
       for (RecentChanges.Change change : page.changes()) {
         Releases.Release release = change.release();
@@ -182,11 +182,11 @@ class RecentChangesTest {
       }
       Selection selection = selection(random);
       assertEquals(
-          scan(ledger.local(), selection), pages(selection, () -> {}), selection.toString());
+          scan(store.local(), selection), pages(selection, () -> {}), selection.toString());
     }
-    new Namespaces(ledger).delete("a", true, ANY).join();
+    new Namespaces(store).delete("a", true, ANY).join();
     Selection all = new Selection(null, "", null, null, 3, 100);
-    assertEquals(scan(ledger.local(), all), pages(all, () -> {}));
+    assertEquals(scan(store.local(), all), pages(all, () -> {}));
   }
 
   /** Once each, newest first, and nothing that came after the first page. */
@@ -200,12 +200,12 @@ class RecentChangesTest {
         write(random);
       }
       Selection selection = selection(random);
-      List<Place> before = scan(ledger.local(), selection);
+      List<Place> before = scan(store.local(), selection);
       List<Place> read = pages(selection, () -> write(random));
       assertEquals(List.copyOf(new TreeSet<>(read)), read, selection.toString());
       assertTrue(new HashSet<>(before).containsAll(read), selection.toString());
       List<Place> still = new ArrayList<>(before);
-      still.retainAll(scan(ledger.local(), selection));
+      still.retainAll(scan(store.local(), selection));
       assertTrue(new HashSet<>(read).containsAll(still), selection.toString());
     }
   }

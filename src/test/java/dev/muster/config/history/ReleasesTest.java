@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import dev.muster.config.Namespaces;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Publication;
-import dev.muster.core.Bytes;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Precondition;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Precondition;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
@@ -18,10 +18,10 @@ class ReleasesTest {
   void aReleaseIsFoundWhateverTheLocale() {
     Locale before = Locale.getDefault();
     Locale.setDefault(Locale.forLanguageTag("ar-EG"));
-    try (LocalLedger ledger = new LocalLedger()) {
+    try (LocalStore store = new LocalStore()) {
       assertEquals("١", "%d".formatted(1), "this locale has digits of its own");
-      new Namespaces(ledger).put("n", "", new Precondition.None()).join();
-      new Configs(ledger)
+      new Namespaces(store).put("n", "", new Precondition.None()).join();
+      new Configs(store)
           .put(
               "n",
               "x",
@@ -30,7 +30,7 @@ class ReleasesTest {
               Publication.ANONYMOUS,
               new Precondition.None())
           .join();
-      assertNotNull(Releases.find(ledger.local(), "n", "x", 1));
+      assertNotNull(Releases.find(store.local(), "n", "x", 1));
     } finally {
       Locale.setDefault(before);
     }

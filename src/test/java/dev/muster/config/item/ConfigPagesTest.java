@@ -3,9 +3,9 @@ package dev.muster.config.item;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.config.Namespaces;
-import dev.muster.core.Bytes;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Precondition;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Precondition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -20,9 +20,9 @@ class ConfigPagesTest {
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void pagesTogetherAreAllItemsWithThePrefix(long seed) throws Exception {
     Random random = new Random(seed);
-    try (LocalLedger ledger = new LocalLedger()) {
-      new Namespaces(ledger).put("n", "", new Precondition.None()).get();
-      Configs configs = new Configs(ledger);
+    try (LocalStore store = new LocalStore()) {
+      new Namespaces(store).put("n", "", new Precondition.None()).get();
+      Configs configs = new Configs(store);
       TreeSet<String> names = new TreeSet<>();
       for (int i = 0; i < 120; i++) {
         String name = name(random);
@@ -48,7 +48,7 @@ class ConfigPagesTest {
         ConfigPages.Page page;
         do {
           String after = read.isEmpty() ? "" : read.get(read.size() - 1);
-          page = ConfigPages.page(ledger.local(), "n", prefix, after, limit);
+          page = ConfigPages.page(store.local(), "n", prefix, after, limit);
           page.items().forEach(item -> read.add(item.name()));
         } while (page.more());
         List<String> expected = names.stream().filter(name -> name.startsWith(prefix)).toList();

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
-import dev.muster.core.Bytes;
-import dev.muster.core.Command;
-import dev.muster.core.Feature;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Precondition;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Precondition;
 import org.junit.jupiter.api.Test;
 
 class RepeatedKeysTest {
@@ -16,16 +16,16 @@ class RepeatedKeysTest {
 
   @Test
   void areStoredOnlyOnceEveryMemberCanParseThem() {
-    try (var ledger = new LocalLedger()) {
-      new Namespaces(ledger).put("shop", "", ANY).join();
-      assertInstanceOf(Outcome.Refused.class, publish(ledger));
-      ledger.submit(new Command.EnableFeature(Feature.EXTENDED_CATALOG)).join();
-      assertInstanceOf(Outcome.Written.class, publish(ledger));
+    try (var store = new LocalStore()) {
+      new Namespaces(store).put("shop", "", ANY).join();
+      assertInstanceOf(Outcome.Refused.class, publish(store));
+      store.submit(new Command.EnableFeature(Feature.EXTENDED_CATALOG)).join();
+      assertInstanceOf(Outcome.Written.class, publish(store));
     }
   }
 
-  private static Outcome publish(LocalLedger ledger) {
-    return new Configs(ledger)
+  private static Outcome publish(LocalStore store) {
+    return new Configs(store)
         .put(
             "shop",
             "a.properties",

@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
-import dev.muster.config.OvertakenLedger;
+import dev.muster.config.OvertakenStore;
 import dev.muster.config.Quota;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Retention;
@@ -31,15 +31,15 @@ import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.Keys;
 import dev.muster.config.secret.Secrets;
-import dev.muster.core.Bytes;
-import dev.muster.core.LimitExceededException;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Precondition;
-import dev.muster.namespace.NamespaceNodes;
-import dev.muster.selector.Selector;
+import dev.muster.format.selector.Selector;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -60,14 +60,14 @@ class ChangeRequestsTest {
   private static final Publication ANN = new Publication("ann", "more");
   private static final long HOUR = 3_600_000;
 
-  private final LocalLedger ledger = new LocalLedger();
+  private final LocalStore store = new LocalStore();
   private final Deque<Runnable> inBetween = new ArrayDeque<>();
-  private final Ledger slow = OvertakenLedger.over(ledger, inBetween);
+  private final ReplicatedStore slow = OvertakenStore.over(store, inBetween);
 
-  private final Namespaces namespaces = new Namespaces(ledger);
-  private final Configs configs = new Configs(ledger);
-  private final Rollouts rollouts = new Rollouts(ledger);
-  private final ChangeRequests requests = new ChangeRequests(ledger);
+  private final Namespaces namespaces = new Namespaces(store);
+  private final Configs configs = new Configs(store);
+  private final Rollouts rollouts = new Rollouts(store);
+  private final ChangeRequests requests = new ChangeRequests(store);
   private final ChangeReviews reviews = new ChangeReviews(requests);
 
   @BeforeEach
@@ -77,7 +77,7 @@ class ChangeRequestsTest {
 
   @AfterEach
   void close() {
-    ledger.close();
+    store.close();
   }
 
   private void demand(int approvals, Freeze... freezes) {
@@ -131,13 +131,13 @@ class ChangeRequestsTest {
   }
 
   private ChangeRequest find(long number) {
-    ChangeRequest request = ChangeRequest.find(ledger.local(), "n", number);
+    ChangeRequest request = ChangeRequest.find(store.local(), "n", number);
     assertNotNull(request);
     return request;
   }
 
   private @Nullable String read(String item) {
-    Node node = Configs.find(ledger.local(), "n", item);
+    Node node = Configs.find(store.local(), "n", item);
     return node == null ? null : node.data().utf8();
   }
 
@@ -159,13 +159,13 @@ class ChangeRequestsTest {
     approve(number, "bob"); // once more is not two
     assertRefused(Outcome.Reason.REVIEW_NEEDED, publish(number));
     approve(number, "carl");
-    long before = ledger.local().revision();
+    long before = store.local().revision();
     assertInstanceOf(Outcome.Requested.class, publish(number));
-    assertEquals(before + 1, ledger.local().revision());
+    assertEquals(before + 1, store.local().revision());
     assertNull(read("a/old"));
     assertEquals("2", read("a/new"));
     assertEquals("2", read("a/kept/x"));
-    Releases.Release release = Releases.find(ledger.local(), "n", "a/new", 1);
+    Releases.Release release = Releases.find(store.local(), "n", "a/new", 1);
     assertNotNull(release);
     assertEquals(new Publication("ann", "more\nchange request " + number), release.publication());
     assertEquals("published", find(number).state());
@@ -223,7 +223,7 @@ class ChangeRequestsTest {
     Outcome done = publish(number);
     assertInstanceOf(Outcome.Requested.class, done, done::toString);
     assertEquals("now an item", read("a/b"));
-    assertNull(ledger.local().tree().find(Path.of("/config/n/c")));
+    assertNull(store.local().tree().find(Path.of("/config/n/c")));
   }
 
   @Test
@@ -239,7 +239,7 @@ class ChangeRequestsTest {
     long number = make(to("x.json", "{\"port\":99999}"));
     inBetween.add(
         () ->
-            new Schemas(ledger)
+            new Schemas(store)
                 .put(
                     "n",
                     "x.json",
@@ -270,7 +270,7 @@ class ChangeRequestsTest {
   // ---- nothing bypasses the rule
 
   /** Every way to change what clients are given, by way of a ledger that is late. */
-  private Map<String, Supplier<CompletableFuture<Outcome>>> ways(Ledger by) {
+  private Map<String, Supplier<CompletableFuture<Outcome>>> ways(ReplicatedStore by) {
     Configs some = new Configs(by);
     Rollouts others = new Rollouts(by);
     Audience all = new Audience(100, Selector.all(), new TreeSet<>(), List.of());
@@ -323,8 +323,8 @@ class ChangeRequestsTest {
 
   private long given() {
     return Math.max(
-        ledger.local().tree().subtreeRevision(NamespaceNodes.configs("n")),
-        ledger.local().tree().subtreeRevision(Rollouts.of("n")));
+        store.local().tree().subtreeRevision(NamespaceNodes.configs("n")),
+        store.local().tree().subtreeRevision(Rollouts.of("n")));
   }
 
   @Test
@@ -336,7 +336,7 @@ class ChangeRequestsTest {
         rollouts.change("n", "rolled", plan -> plan.at(RolloutPlan.Pace.PAUSED, ""), NONE).join(),
         "nobody is given more");
     long given = given();
-    ways(ledger)
+    ways(store)
         .forEach(
             (name, way) -> {
               assertRefused(Outcome.Reason.REVIEW_NEEDED, way.get().join());
@@ -431,7 +431,7 @@ class ChangeRequestsTest {
   @Test
   void aSecretIsSealedAsSoonAsItIsRequestedAndStaysOne() {
     Secrets secrets = new Secrets(Keys.of("a"));
-    ChangeRequests some = new ChangeRequests(ledger, secrets);
+    ChangeRequests some = new ChangeRequests(store, secrets);
     Proposal wish =
         new Proposal(
             "x", content("hunter2"), new MetadataChange(null, null, null, true), null, null);
@@ -441,16 +441,16 @@ class ChangeRequestsTest {
     assertTrue(requested.isSealed());
     Outcome done = some.publish("n", 1, by("ann"), null).join();
     assertInstanceOf(Outcome.Requested.class, done, done::toString);
-    Node item = Configs.find(ledger.local(), "n", "x");
+    Node item = Configs.find(store.local(), "n", "x");
     assertNotNull(item);
     assertTrue(Content.of(item).isSealed());
-    assertEquals("hunter2", secrets.open(ledger.local(), "n", "x", item.data()).utf8());
+    assertEquals("hunter2", secrets.open(store.local(), "n", "x", item.data()).utf8());
     // Whoever replaces it without a word about that has another secret.
     some.create("n", List.of(to("x", "hunter3")), "ann", ANN).join();
     assertInstanceOf(Outcome.Requested.class, some.publish("n", 2, by("ann"), null).join());
-    Node next = Configs.find(ledger.local(), "n", "x");
+    Node next = Configs.find(store.local(), "n", "x");
     assertNotNull(next);
-    assertEquals("hunter3", secrets.open(ledger.local(), "n", "x", next.data()).utf8());
+    assertEquals("hunter3", secrets.open(store.local(), "n", "x", next.data()).utf8());
   }
 
   @Test
@@ -461,20 +461,19 @@ class ChangeRequestsTest {
         List.of(
             new Proposal("x", content("x"), secret, null, null),
             new Proposal("y", content("y"), secret, null, null));
-    new ChangeRequests(ledger, secrets).create("n", both, "ann", ANN).join();
+    new ChangeRequests(store, secrets).create("n", both, "ann", ANN).join();
     assertEquals(
         List.of("x", "y"),
         find(1).items().stream()
             .map(
-                item ->
-                    secrets.open(ledger.local(), "n", item.name(), item.content().data()).utf8())
+                item -> secrets.open(store.local(), "n", item.name(), item.content().data()).utf8())
             .toList());
   }
 
   @Test
   void rebasingEncryptsContentWhoseItemBecameSecret() {
     Secrets secrets = new Secrets(Keys.of("a"));
-    ChangeRequests some = new ChangeRequests(ledger, secrets);
+    ChangeRequests some = new ChangeRequests(store, secrets);
     put(configs, "canary", "old").join();
     RolloutPlan plan = RolloutPlan.of(RolloutSteps.parse("5:10m,100"), Selector.all(), 0);
     long number =
@@ -484,20 +483,20 @@ class ChangeRequestsTest {
             new Proposal("canary", content("clear"), MetadataChange.NONE, null, plan));
     MetadataChange secret = new MetadataChange(null, null, null, true);
     for (String item : List.of("x", "deleted", "canary")) {
-      new Configs(ledger, secrets).put("n", item, content("hunter2"), secret, ANN, NONE).join();
+      new Configs(store, secrets).put("n", item, content("hunter2"), secret, ANN, NONE).join();
     }
     configs.delete("n", "deleted", ANN, NONE).join();
-    find(number).items().forEach(item -> assertTrue(item.moved(ledger.local(), "n"), item.name()));
+    find(number).items().forEach(item -> assertTrue(item.moved(store.local(), "n"), item.name()));
     assertRefused(Outcome.Reason.BASE_MOVED, publish(number));
 
     some.rebase("n", number, by("ann")).join();
     find(number).items().forEach(item -> assertTrue(item.content().isSealed(), item.name()));
     assertInstanceOf(Outcome.Requested.class, some.publish("n", number, by("ann"), null).join());
     for (String item : List.of("x", "deleted")) {
-      Bytes stored = Configs.find(ledger.local(), "n", item).data();
-      assertEquals("clear", secrets.open(ledger.local(), "n", item, stored).utf8());
+      Bytes stored = Configs.find(store.local(), "n", item).data();
+      assertEquals("clear", secrets.open(store.local(), "n", item, stored).utf8());
     }
-    assertNotNull(Rollouts.find(ledger.local(), "n", "canary"));
+    assertNotNull(Rollouts.find(store.local(), "n", "canary"));
   }
 
   @Test
@@ -571,7 +570,7 @@ class ChangeRequestsTest {
     for (int i = 0; i < ConfigLimits.REQUESTS_KEPT_MAX; i++) {
       requests.withdraw("n", make(to("y", "1")), by("ann")).join();
     }
-    assertNull(ChangeRequest.find(ledger.local(), "n", first));
+    assertNull(ChangeRequest.find(store.local(), "n", first));
     assertEquals(ConfigLimits.REQUESTS_KEPT_MAX + 2L, make(to("y", "1")));
   }
 }

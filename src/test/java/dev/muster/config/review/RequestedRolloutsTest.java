@@ -25,16 +25,16 @@ import dev.muster.config.rollout.RolloutPlan.Pace;
 import dev.muster.config.rollout.RolloutProgress;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.config.rollout.Rollouts;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Reply;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Precondition;
-import dev.muster.selector.Selector;
+import dev.muster.format.selector.Selector;
 import dev.muster.service.config.rollout.RegisteredInstances;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Reply;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Precondition;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -49,12 +49,12 @@ class RequestedRolloutsTest {
   private static final long MINUTE = TimeUnit.MINUTES.toMillis(1);
 
   private long clockMillis = 1_000_000;
-  private final LocalLedger ledger = new LocalLedger(() -> clockMillis, Runnable::run);
-  private final Configs configs = new Configs(ledger);
-  private final Rollouts rollouts = new Rollouts(ledger);
-  private final ChangeRequests requests = new ChangeRequests(ledger);
+  private final LocalStore store = new LocalStore(() -> clockMillis, Runnable::run);
+  private final Configs configs = new Configs(store);
+  private final Rollouts rollouts = new Rollouts(store);
+  private final ChangeRequests requests = new ChangeRequests(store);
   private final RolloutProgress progress =
-      new RolloutProgress(ledger, new RegisteredInstances(), () -> clockMillis, any -> {});
+      new RolloutProgress(store, new RegisteredInstances(), () -> clockMillis, any -> {});
 
   @BeforeEach
   void demandApproval() {
@@ -65,19 +65,19 @@ class RequestedRolloutsTest {
         new Command.Transact(
             List.of(),
             List.of(
-                new Change.Ensure(Tenure.PATH.parent(), Life.persistent()),
-                new Change.Put(Tenure.PATH, Bytes.EMPTY, Change.attributes(Map.of()))));
-    progress.begin(new Tenure(((Reply.Done) ledger.submit(claim).join()).revision()));
+                new Change.Ensure(LeaderTerm.PATH.parent(), Life.persistent()),
+                new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, Change.attributes(Map.of()))));
+    progress.begin(new LeaderTerm(((Reply.Done) store.submit(claim).join()).revision()));
   }
 
   @AfterEach
   void close() {
-    ledger.close();
+    store.close();
   }
 
   private void demand(int approvals) {
     ChangeRule.Update rule = new ChangeRule.Update(approvals, List.of());
-    new Namespaces(ledger)
+    new Namespaces(store)
         .put(
             "n",
             new Namespaces.Wish("", Retention.Update.NONE, null, Quota.Wish.NONE, rule, null),
@@ -111,7 +111,7 @@ class RequestedRolloutsTest {
   }
 
   private RolloutPlan plan() {
-    Rollout rollout = Rollouts.find(ledger.local(), "n", "x");
+    Rollout rollout = Rollouts.find(store.local(), "n", "x");
     assertNotNull(rollout);
     return rollout.plan();
   }
@@ -129,12 +129,12 @@ class RequestedRolloutsTest {
   void allStepsAreApprovedUpToThePublication() {
     begin();
     assertEquals(5, plan().audience().percent());
-    assertEquals(1, Releases.page(ledger.local(), "n", "x", 9, 9).releases().size());
+    assertEquals(1, Releases.page(store.local(), "n", "x", 9, 9).releases().size());
     pass(10 * MINUTE);
     assertEquals(25, plan().audience().percent());
     pass(60 * MINUTE);
-    assertNull(Rollouts.find(ledger.local(), "n", "x"));
-    Releases.Release release = Releases.page(ledger.local(), "n", "x", 9, 9).releases().get(0);
+    assertNull(Rollouts.find(store.local(), "n", "x"));
+    Releases.Release release = Releases.page(store.local(), "n", "x", 9, 9).releases().get(0);
     assertEquals("2", release.held().data().utf8());
     assertEquals(new Publication("ann", "more\nchange request 1"), release.publication());
   }
@@ -180,7 +180,7 @@ class RequestedRolloutsTest {
     assertInstanceOf(Outcome.Requested.class, publish(number));
     rollouts.promote("n", "x", ANN, NONE).join();
     assertEquals(
-        "team-web", ItemMetadata.of(Configs.find(ledger.local(), "n", "x").attributes()).owner());
+        "team-web", ItemMetadata.of(Configs.find(store.local(), "n", "x").attributes()).owner());
   }
 
   @Test

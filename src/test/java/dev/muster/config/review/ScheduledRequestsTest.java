@@ -18,15 +18,15 @@ import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequests.Actor;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Reply;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Precondition;
-import dev.muster.ledger.UnavailableException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Reply;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.UnavailableException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,14 +45,14 @@ class ScheduledRequestsTest {
   private final long start = System.currentTimeMillis();
   private long elapsed;
   private long jumped;
-  private final LocalLedger ledger = new LocalLedger(this::clock, Runnable::run);
-  private final ChangeRequests requests = new ChangeRequests(ledger);
-  private final Configs configs = new Configs(ledger);
+  private final LocalStore store = new LocalStore(this::clock, Runnable::run);
+  private final ChangeRequests requests = new ChangeRequests(store);
+  private final Configs configs = new Configs(store);
 
   private final List<Attempt> journal = new ArrayList<>();
   private final Outbox outbox =
       new Outbox(
-          ledger,
+          store,
           attempts -> {
             journal.addAll(attempts);
             return CompletableFuture.completedFuture(null);
@@ -64,10 +64,10 @@ class ScheduledRequestsTest {
 
   private ScheduledRequests leader() {
     ScheduledRequests leader =
-        new ScheduledRequests(ledger, new Secrets(MasterKeys.NONE), this::clock, () -> elapsed);
-    Tenure tenure = new Tenure(claim());
-    leader.begin(tenure);
-    outbox.begin(tenure);
+        new ScheduledRequests(store, new Secrets(MasterKeys.NONE), this::clock, () -> elapsed);
+    LeaderTerm leaderTerm = new LeaderTerm(claim());
+    leader.begin(leaderTerm);
+    outbox.begin(leaderTerm);
     return leader;
   }
 
@@ -83,19 +83,19 @@ class ScheduledRequestsTest {
         new Command.Transact(
             List.of(),
             List.of(
-                new Change.Ensure(Tenure.PATH.parent(), Life.persistent()),
-                new Change.Put(Tenure.PATH, Bytes.utf8("n"), Change.attributes(Map.of()))));
-    return ((Reply.Done) ledger.submit(claim).join()).revision();
+                new Change.Ensure(LeaderTerm.PATH.parent(), Life.persistent()),
+                new Change.Put(LeaderTerm.PATH, Bytes.utf8("n"), Change.attributes(Map.of()))));
+    return ((Reply.Done) store.submit(claim).join()).revision();
   }
 
   @BeforeEach
   void namespace() {
-    new Namespaces(ledger).put("n", "", NONE).join();
+    new Namespaces(store).put("n", "", NONE).join();
   }
 
   @AfterEach
   void close() {
-    ledger.close();
+    store.close();
   }
 
   private long schedule(String item, long atMillis) {
@@ -110,13 +110,13 @@ class ScheduledRequestsTest {
   }
 
   private ChangeRequest find(long number) {
-    ChangeRequest request = ChangeRequest.find(ledger.local(), "n", number);
+    ChangeRequest request = ChangeRequest.find(store.local(), "n", number);
     assertNotNull(request);
     return request;
   }
 
   private int releases(String item) {
-    return Releases.page(ledger.local(), "n", item, Long.MAX_VALUE, 9).releases().size();
+    return Releases.page(store.local(), "n", item, Long.MAX_VALUE, 9).releases().size();
   }
 
   /** Ticks until something holds: contents are checked on other threads. */
@@ -146,7 +146,7 @@ class ScheduledRequestsTest {
     leader.tick(elapsed + 2 * ScheduledRequests.RETRY_MILLIS);
     next.tick(elapsed + 2 * ScheduledRequests.RETRY_MILLIS);
     assertEquals(1, releases("x"));
-    var act = AuditTrail.newest(ledger.local(), "", 9);
+    var act = AuditTrail.newest(store.local(), "", 9);
     assertEquals(1, act.size());
     assertEquals("change-request.publish", act.get(0).act().action());
     assertEquals(1, told().size());
@@ -162,10 +162,10 @@ class ScheduledRequestsTest {
     tickUntil(leader, () -> !find(number).missed().isEmpty());
     assertTrue(find(number).missed().contains("has changed since"), find(number).missed());
     assertEquals("open", find(number).state());
-    long revision = ledger.local().revision();
+    long revision = store.local().revision();
     elapsed += HOUR;
     leader.tick(elapsed);
-    assertEquals(revision, ledger.local().revision());
+    assertEquals(revision, store.local().revision());
     assertEquals(1, releases("x"));
     assertEquals(1, told().size());
     assertEquals(dev.muster.audit.Outcome.FAILED, journal.get(0).outcome());
@@ -176,12 +176,12 @@ class ScheduledRequestsTest {
     ScheduledRequests leader = leader();
     long number = schedule("x", start + HOUR);
     elapsed = HOUR;
-    ledger.stall();
-    tickUntil(leader, () -> ledger.hanging() > 0);
-    ledger.giveUp(UnavailableException.Outcome.UNKNOWN);
+    store.stall();
+    tickUntil(leader, () -> store.hanging() > 0);
+    store.giveUp(UnavailableException.Outcome.UNKNOWN);
     elapsed += ScheduledRequests.RETRY_MILLIS;
-    tickUntil(leader, () -> ledger.hanging() > 0);
-    ledger.resume(); // both of them arrive
+    tickUntil(leader, () -> store.hanging() > 0);
+    store.resume(); // both of them arrive
     tickUntil(leader, () -> find(number).state().equals("published"));
     assertEquals(1, releases("x"));
   }

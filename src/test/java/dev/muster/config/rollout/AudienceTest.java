@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.rollout.Audience.Recipient;
-import dev.muster.selector.AddressRange;
-import dev.muster.selector.Selector;
+import dev.muster.format.selector.AddressRange;
+import dev.muster.format.selector.Selector;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -10,22 +10,22 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.RolloutPlan.Pace;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.InstanceStatus;
 import dev.muster.discovery.Registration;
 import dev.muster.discovery.StoredInstance;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Precondition;
-import dev.muster.selector.Selector;
+import dev.muster.format.selector.Selector;
 import dev.muster.service.config.rollout.RegisteredInstances;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Precondition;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,26 +40,26 @@ class HealthGateTest {
   private static final long STEP_MILLIS = 60_000;
 
   private long now = 1_000_000;
-  private final LocalLedger ledger = new LocalLedger(() -> now, Runnable::run);
+  private final LocalStore store = new LocalStore(() -> now, Runnable::run);
   private final DeliveryRecorder deliveries =
-      new DeliveryRecorder(ledger, "here", () -> now, (task, delay) -> task.run(), () -> {});
+      new DeliveryRecorder(store, "here", () -> now, (task, delay) -> task.run(), () -> {});
   private final RolloutProgress progress =
-      new RolloutProgress(ledger, new RegisteredInstances(), () -> now, event -> {});
+      new RolloutProgress(store, new RegisteredInstances(), () -> now, event -> {});
 
   @BeforeEach
   void publish() {
-    new Namespaces(ledger).put("n", "", NONE).join();
-    new Configs(ledger)
+    new Namespaces(store).put("n", "", NONE).join();
+    new Configs(store)
         .put("n", "x", "text/plain", Bytes.utf8("1"), Publication.ANONYMOUS, NONE)
         .join();
-    progress.begin(new Tenure(put(Tenure.PATH, Bytes.EMPTY, TreePMap.empty())));
+    progress.begin(new LeaderTerm(put(LeaderTerm.PATH, Bytes.EMPTY, TreePMap.empty())));
     instance(1, Health.PASSING);
     instance(2, Health.PASSING);
   }
 
   @AfterEach
   void close() {
-    ledger.close();
+    store.close();
   }
 
   @ParameterizedTest
@@ -124,7 +124,7 @@ class HealthGateTest {
     var plan =
         RolloutPlan.of(RolloutSteps.parse("5:1m,50:1h,100"), Selector.all(), failuresMax)
             .gatedBy("cart");
-    new Rollouts(ledger)
+    new Rollouts(store)
         .put(
             "n",
             "x",
@@ -136,7 +136,7 @@ class HealthGateTest {
         .join();
     for (String client : canaries) {
       deliveries
-          .said("n", "x", client, Rollouts.find(ledger.local(), "n", "x").revision(), null)
+          .said("n", "x", client, Rollouts.find(store.local(), "n", "x").revision(), null)
           .join();
     }
   }
@@ -144,7 +144,7 @@ class HealthGateTest {
   private RolloutPlan after(long millis) {
     now += millis;
     progress.tick(0);
-    return Rollouts.find(ledger.local(), "n", "x").plan();
+    return Rollouts.find(store.local(), "n", "x").plan();
   }
 
   private void instance(int number, Health health) {
@@ -160,7 +160,7 @@ class HealthGateTest {
             new Change.Ensure(path.parent(), Life.persistent()),
             new Change.Put(path, data, attributes));
     return assertInstanceOf(
-            Reply.Done.class, ledger.submit(new Command.Transact(List.of(), changes)).join())
+            Reply.Done.class, store.submit(new Command.Transact(List.of(), changes)).join())
         .revision();
   }
 }

@@ -17,20 +17,20 @@ import dev.muster.config.item.Content;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.RolloutPlan.Pace;
 import dev.muster.config.schema.Schemas;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Limits;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Precondition;
-import dev.muster.raft.Await;
-import dev.muster.selector.Selector;
+import dev.muster.format.selector.Selector;
 import dev.muster.service.config.rollout.RegisteredInstances;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.raft.Await;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Precondition;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -46,24 +46,24 @@ class RolloutProgressTest {
   private static final long MINUTE = TimeUnit.MINUTES.toMillis(1);
 
   private long clockMillis = 1_000_000;
-  private final LocalLedger ledger = new LocalLedger(() -> clockMillis, Runnable::run);
-  private final Configs configs = new Configs(ledger);
-  private final Rollouts rollouts = new Rollouts(ledger);
+  private final LocalStore store = new LocalStore(() -> clockMillis, Runnable::run);
+  private final Configs configs = new Configs(store);
+  private final Rollouts rollouts = new Rollouts(store);
   private final DeliveryRecorder deliveries =
       new DeliveryRecorder(
-          ledger, "here", () -> clockMillis, (task, delayMillis) -> task.run(), () -> {});
+          store, "here", () -> clockMillis, (task, delayMillis) -> task.run(), () -> {});
   private final List<String> told = new ArrayList<>();
   private final RolloutProgress progress = progress();
   private final Outbox outbox =
       new Outbox(
-          ledger,
+          store,
           attempts -> {
             attempts.forEach(this::tell);
             return CompletableFuture.completedFuture(null);
           });
 
   private RolloutProgress progress() {
-    return new RolloutProgress(ledger, new RegisteredInstances(), () -> clockMillis, this::tell);
+    return new RolloutProgress(store, new RegisteredInstances(), () -> clockMillis, this::tell);
   }
 
   private void tell(Attempt attempt) {
@@ -73,14 +73,14 @@ class RolloutProgressTest {
 
   @BeforeEach
   void begin() {
-    new Namespaces(ledger).put("n", "", NONE).join();
+    new Namespaces(store).put("n", "", NONE).join();
     publish("1");
     lead(progress);
   }
 
   @AfterEach
   void close() {
-    ledger.close();
+    store.close();
   }
 
   private void lead(RolloutProgress leader) {
@@ -88,11 +88,11 @@ class RolloutProgressTest {
         new Command.Transact(
             List.of(),
             List.of(
-                new Change.Ensure(Tenure.PATH.parent(), Life.persistent()),
-                new Change.Put(Tenure.PATH, Bytes.EMPTY, Change.attributes(Map.of()))));
-    Tenure tenure = new Tenure(((Reply.Done) ledger.submit(claim).join()).revision());
-    leader.begin(tenure);
-    outbox.begin(tenure);
+                new Change.Ensure(LeaderTerm.PATH.parent(), Life.persistent()),
+                new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, Change.attributes(Map.of()))));
+    LeaderTerm leaderTerm = new LeaderTerm(((Reply.Done) store.submit(claim).join()).revision());
+    leader.begin(leaderTerm);
+    outbox.begin(leaderTerm);
   }
 
   private Outcome publish(String content) {
@@ -119,7 +119,7 @@ class RolloutProgressTest {
   }
 
   private Rollout rollout() {
-    return Rollouts.find(ledger.local(), "n", "x");
+    return Rollouts.find(store.local(), "n", "x");
   }
 
   private int percent() {
@@ -127,7 +127,7 @@ class RolloutProgressTest {
   }
 
   private String content() {
-    Node item = Configs.find(ledger.local(), "n", "x");
+    Node item = Configs.find(store.local(), "n", "x");
     assertNotNull(item);
     return item.data().utf8();
   }
@@ -150,7 +150,7 @@ class RolloutProgressTest {
             "rollout.step namespaces/n/rollouts/x 25",
             "rollout.promote namespaces/n/rollouts/x null"),
         told);
-    Releases.Release release = Releases.page(ledger.local(), "n", "x", 100, 1).releases().get(0);
+    Releases.Release release = Releases.page(store.local(), "n", "x", 100, 1).releases().get(0);
     assertEquals(new Publication("ann", "more of it"), release.publication());
   }
 
@@ -215,7 +215,7 @@ class RolloutProgressTest {
     pass(0);
     assertEquals(Pace.HALTED, rollout().plan().pace());
     assertEquals("2 client(s) failed to apply the new content. a: no port", rollout().plan().why());
-    assertEquals(0, Rollouts.revision(ledger.local(), Configs.path("n", "x")));
+    assertEquals(0, Rollouts.revision(store.local(), Configs.path("n", "x")));
     pass(100 * MINUTE);
     assertEquals("1", content());
   }
@@ -225,7 +225,7 @@ class RolloutProgressTest {
   void aRolloutIsHaltedAndToldAlsoWhereTheDataBudgetIsUsedUp() {
     roll("50:10m,100", 0);
     deliveries.said("n", "x", "a", rollout().revision(), "no port").join();
-    ledger.submit(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_MIN)).join();
+    store.submit(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_MIN)).join();
     fill();
     pass(0);
     assertEquals(Pace.HALTED, rollout().plan().pace());
@@ -237,10 +237,10 @@ class RolloutProgressTest {
   private void fill() {
     Path path = Path.of("/filler");
     Change empty = Change.Create.persistent(path, Bytes.EMPTY);
-    ledger.submit(new Command.Transact(List.of(), List.of(empty))).join();
-    long left = Limits.DATA_BUDGET_BYTES_MIN - ledger.local().tree().root().subtreeBytes();
+    store.submit(new Command.Transact(List.of(), List.of(empty))).join();
+    long left = Limits.DATA_BUDGET_BYTES_MIN - store.local().tree().root().subtreeBytes();
     Change.SetData all = new Change.SetData(path, Bytes.utf8("x".repeat((int) left)));
-    Reply reply = ledger.submit(new Command.Transact(List.of(), List.of(all))).join();
+    Reply reply = store.submit(new Command.Transact(List.of(), List.of(all))).join();
     assertInstanceOf(Reply.Done.class, reply, reply::toString);
   }
 
@@ -264,7 +264,7 @@ class RolloutProgressTest {
   void whatCannotBePublishedWaitsForSomebody() throws Exception {
     roll("5:10m,100", 0);
     Bytes schema = Bytes.utf8("{\"type\":\"object\"}");
-    new Schemas(ledger).put("n", "x", Schemas.Scope.ITEM, schema, true, NONE).join();
+    new Schemas(store).put("n", "x", Schemas.Scope.ITEM, schema, true, NONE).join();
     pass(10 * MINUTE);
     Await.until("it waits", () -> rollout().plan().pace() == Pace.PAUSED); // a worker looks
     assertTrue(rollout().plan().why().contains("object"), rollout().plan()::why);
@@ -299,17 +299,17 @@ class RolloutProgressTest {
   @Test
   void aStepDoesNotOvertakeWhoeverPausesIt() {
     roll("5:10m,25:1h,100", 0);
-    ledger.stall();
+    store.stall();
     clockMillis += 10 * MINUTE;
     progress.tick(0); // its command waits
-    ledger.submitElsewhere(
+    store.submitElsewhere(
         new Command.Transact(
             List.of(),
             List.of(
                 new Change.SetAttributes(
                     Rollouts.of("n", "x"),
                     rollout().plan().at(Pace.PAUSED, "").in(Change.attributes(Map.of()))))));
-    ledger.resume();
+    store.resume();
     assertEquals(5, percent());
   }
 }

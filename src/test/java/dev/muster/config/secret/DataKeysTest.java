@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.config.secret.SecretException.Reason;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Guard;
-import dev.muster.ledger.LocalLedger;
+import dev.muster.error.ErrorCode;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.replicated.LocalStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,14 +31,14 @@ class DataKeysTest {
   private static final int READERS = 8;
 
   private final AtomicLong clockMillis = new AtomicLong(1);
-  private final LocalLedger ledger = new LocalLedger(clockMillis::get, Runnable::run);
+  private final LocalStore store = new LocalStore(clockMillis::get, Runnable::run);
   private final Map<String, Bytes> sealed = new HashMap<>();
   private final Service service = new Service();
   private final Secrets secrets = new Secrets(service);
 
   @AfterEach
   void close() {
-    ledger.close();
+    store.close();
   }
 
   /** Has the master key, and does something else before it answers. */
@@ -75,17 +75,17 @@ class DataKeysTest {
     List<Guard> guards = new ArrayList<>();
     List<Change> changes = new ArrayList<>();
     Bytes content =
-        by.seal(ledger.local(), namespace, "item", Bytes.utf8("hunter2"), guards, changes);
-    ledger.submit(new Command.Transact(guards, changes)).join();
+        by.seal(store.local(), namespace, "item", Bytes.utf8("hunter2"), guards, changes);
+    store.submit(new Command.Transact(guards, changes)).join();
     return content;
   }
 
   private String open(String namespace) {
-    return secrets.open(ledger.local(), namespace, "item", sealed.get(namespace)).utf8();
+    return secrets.open(store.local(), namespace, "item", sealed.get(namespace)).utf8();
   }
 
   private static void fail() {
-    throw new SecretException(Reason.NO_KEY, "away");
+    throw new SecretException(ErrorCode.NO_MASTER_KEY, "away");
   }
 
   private static void await(CountDownLatch latch, long millis) {
@@ -183,6 +183,6 @@ class DataKeysTest {
   }
 
   private int dataKeys() {
-    return ledger.local().tree().find(DataKeys.of("n")).children().size();
+    return store.local().tree().find(DataKeys.of("n")).children().size();
   }
 }

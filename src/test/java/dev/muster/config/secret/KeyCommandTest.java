@@ -7,7 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.raft.Await;
+import dev.muster.error.ErrorCode;
+import dev.muster.store.raft.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -80,7 +81,7 @@ class KeyCommandTest {
     KeyCommand command = KeyCommand.of(Keys.program(folder, shell));
     SecretException refused =
         assertThrows(SecretException.class, () -> command.key("a").wrap(DATA_KEY, CONTEXT));
-    assertEquals(SecretException.Reason.NO_KEY, refused.reason());
+    assertEquals(ErrorCode.NO_MASTER_KEY, refused.code());
     assertTrue(refused.getMessage().contains("muster.secrets.key-command"), refused::toString);
   }
 

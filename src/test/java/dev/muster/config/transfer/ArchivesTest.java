@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
-import dev.muster.core.Bytes;
+import dev.muster.store.core.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

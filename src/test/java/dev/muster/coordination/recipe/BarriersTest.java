@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.coordination.CoordinationException.Reason;
 import dev.muster.coordination.Place;
+import dev.muster.error.ErrorCode;
 import org.junit.jupiter.api.Test;
 
 class BarriersTest extends RecipeWorld {
@@ -34,7 +34,7 @@ class BarriersTest extends RecipeWorld {
   @Test
   void needsTheNamespace() {
     Place elsewhere = Barriers.place("nowhere", "release");
-    refused(Reason.UNKNOWN_NAMESPACE, barriers.raise(elsewhere));
-    refused(Reason.UNKNOWN_NAMESPACE, barriers.lift(elsewhere));
+    refused(ErrorCode.UNKNOWN_NAMESPACE, barriers.raise(elsewhere));
+    refused(ErrorCode.UNKNOWN_NAMESPACE, barriers.lift(elsewhere));
   }
 }

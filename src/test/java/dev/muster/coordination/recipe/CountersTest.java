@@ -5,20 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.coordination.CoordinationException;
-import dev.muster.coordination.CoordinationException.Reason;
 import dev.muster.coordination.Place;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.ledger.ForwardingLedger;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Precondition;
-import dev.muster.ledger.Steps;
-import dev.muster.ledger.Turns;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ForwardingStore;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.Turns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -71,7 +71,7 @@ class CountersTest extends RecipeWorld {
   void refusesToOverflow(long value, long delta) {
     get(counters.set(orders, value, ANY));
     long revision = state().revision();
-    CoordinationException refusal = refused(Reason.COUNTER_OVERFLOW, counters.add(orders, delta));
+    MusterException refusal = refused(ErrorCode.COUNTER_OVERFLOW, counters.add(orders, delta));
     assertEquals(value, refusal.members().get("value"));
     assertEquals(revision, state().revision());
     assertEquals(value, value());
@@ -79,19 +79,20 @@ class CountersTest extends RecipeWorld {
 
   @Test
   void comparesAndSets() {
-    refused(Reason.REVISION_CONFLICT, counters.set(orders, 1, new Precondition.Present()));
-    refused(Reason.REVISION_CONFLICT, counters.set(orders, 1, new Precondition.Modified(3)));
+    refused(ErrorCode.REVISION_CONFLICT, counters.set(orders, 1, new Precondition.Present()));
+    refused(ErrorCode.REVISION_CONFLICT, counters.set(orders, 1, new Precondition.Modified(3)));
     Counters.Changed set = get(counters.set(orders, 0, new Precondition.Absent()));
     assertTrue(set.after().isSet(), "0 is a value");
     assertTrue(set.created());
     assertFalse(get(counters.set(orders, 0, ANY)).created());
     long revision = set.after().modifiedRevision();
-    refused(Reason.ALREADY_EXISTS, counters.set(orders, 1, new Precondition.Absent()));
+    refused(ErrorCode.ALREADY_EXISTS, counters.set(orders, 1, new Precondition.Absent()));
     assertEquals(
         2, get(counters.set(orders, 2, new Precondition.Modified(revision))).after().value());
-    CoordinationException late =
+    MusterException late =
         refused(
-            Reason.REVISION_CONFLICT, counters.set(orders, 3, new Precondition.Modified(revision)));
+            ErrorCode.REVISION_CONFLICT,
+            counters.set(orders, 3, new Precondition.Modified(revision)));
     assertEquals(Counters.of(state(), orders).modifiedRevision(), late.members().get("actual"));
     assertEquals(3, get(counters.set(orders, 3, new Precondition.Present())).after().value());
   }
@@ -101,7 +102,8 @@ class CountersTest extends RecipeWorld {
     get(counters.delete(orders, ANY));
     long revision = get(counters.add(orders, 4)).after().modifiedRevision();
     refused(
-        Reason.REVISION_CONFLICT, counters.delete(orders, new Precondition.Modified(revision - 1)));
+        ErrorCode.REVISION_CONFLICT,
+        counters.delete(orders, new Precondition.Modified(revision - 1)));
     get(counters.delete(orders, new Precondition.Modified(revision)));
     assertFalse(Counters.of(state(), orders).isSet());
     assertEquals(1, get(counters.add(orders, 1)).after().value());
@@ -109,8 +111,8 @@ class CountersTest extends RecipeWorld {
 
   @Test
   void refusesByAFreshLook() {
-    ledger.holdBack();
-    ledger.submitElsewhere(
+    store.holdBack();
+    store.submitElsewhere(
         new Command.Transact(
             List.of(),
             List.of(
@@ -119,7 +121,7 @@ class CountersTest extends RecipeWorld {
                 Change.Create.persistent(Counters.value(orders), Bytes.utf8("7")))));
     CompletableFuture<Counters.Changed> set = counters.set(orders, 8, new Precondition.Present());
     assertFalse(set.isDone(), "this node knows of no counter, and asks");
-    ledger.catchUp();
+    store.catchUp();
     assertEquals(8, get(set).after().value());
   }
 
@@ -127,27 +129,27 @@ class CountersTest extends RecipeWorld {
   @ValueSource(strings = {"", ".a", "a/b", "a b", "ä", "a\n"})
   void refusesNames(String name) {
     assertEquals(
-        Reason.INVALID_NAME,
-        assertThrows(CoordinationException.class, () -> Counters.place(NAMESPACE, name)).reason());
+        ErrorCode.INVALID_NAME,
+        assertThrows(MusterException.class, () -> Counters.place(NAMESPACE, name)).code());
   }
 
   @Test
   void needsTheNamespace() {
     Place elsewhere = Counters.place("nowhere", "orders");
-    refused(Reason.UNKNOWN_NAMESPACE, counters.add(elsewhere, 1));
-    refused(Reason.UNKNOWN_NAMESPACE, counters.set(elsewhere, 1, ANY));
-    refused(Reason.UNKNOWN_NAMESPACE, counters.delete(elsewhere, ANY));
+    refused(ErrorCode.UNKNOWN_NAMESPACE, counters.add(elsewhere, 1));
+    refused(ErrorCode.UNKNOWN_NAMESPACE, counters.set(elsewhere, 1, ANY));
+    refused(ErrorCode.UNKNOWN_NAMESPACE, counters.delete(elsewhere, ANY));
   }
 
   /** Clients of another node add before whatever this one sends is there. */
   @Test
   void nobodyIsKeptBackByOthersWhoAddAllTheTime() {
-    Ledger overtaken =
-        new ForwardingLedger(ledger) {
+    ReplicatedStore overtaken =
+        new ForwardingStore(store) {
           @Override
-          public CompletableFuture<Applied> carryOut(Command command) {
+          public CompletableFuture<Applied> propose(Command command) {
             get(counters.add(orders, 1));
-            return super.carryOut(command);
+            return super.propose(command);
           }
         };
     Counters behind = new Counters(new Steps(overtaken, new Turns()));
@@ -166,7 +168,7 @@ class CountersTest extends RecipeWorld {
   @Test
   void losesNothingHoweverManyAdd() {
     ExecutorService pool = Executors.newFixedThreadPool(4);
-    try (LocalLedger shared = new LocalLedger(System::currentTimeMillis, pool)) {
+    try (LocalStore shared = new LocalStore(System::currentTimeMillis, pool)) {
       shared.submitElsewhere(
           new Command.Transact(
               List.of(),

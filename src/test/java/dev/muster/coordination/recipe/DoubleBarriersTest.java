@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.coordination.CoordinationException;
-import dev.muster.coordination.CoordinationException.Reason;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.Place;
-import dev.muster.core.Change;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Change;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -183,7 +183,7 @@ class DoubleBarriersTest extends RecipeWorld {
     assertEquals(0, left.remaining());
     assertFalse(enter(two, 2).open());
     refused(
-        Reason.NOT_HELD,
+        ErrorCode.NOT_HELD,
         java.util.concurrent.CompletableFuture.supplyAsync(
             () -> DoubleBarriers.standing(state(), start, one)));
   }
@@ -194,8 +194,9 @@ class DoubleBarriersTest extends RecipeWorld {
     long two = session();
     enter(one, 2);
     assertEquals(
-        2, refused(Reason.MEMBERS_DIFFER, barriers.enter(start, two, 3)).members().get("needed"));
-    refused(Reason.MEMBERS_DIFFER, barriers.enter(start, one, 3));
+        2,
+        refused(ErrorCode.MEMBERS_DIFFER, barriers.enter(start, two, 3)).members().get("needed"));
+    refused(ErrorCode.MEMBERS_DIFFER, barriers.enter(start, one, 3));
     leave(one);
     assertFalse(enter(two, 3).open());
   }
@@ -204,9 +205,8 @@ class DoubleBarriersTest extends RecipeWorld {
   @ValueSource(longs = {0, -1, CoordinationLimits.BARRIER_MEMBERS_MAX + 1, 1L << 32})
   void refusesNumbers(long needed) {
     assertEquals(
-        Reason.INVALID_MEMBERS,
-        assertThrows(CoordinationException.class, () -> barriers.enter(start, session(), needed))
-            .reason());
+        ErrorCode.INVALID_MEMBERS,
+        assertThrows(MusterException.class, () -> barriers.enter(start, session(), needed)).code());
   }
 
   @Test
@@ -226,9 +226,9 @@ class DoubleBarriersTest extends RecipeWorld {
   @Test
   void needsTheNamespaceAndTheSession() {
     Place elsewhere = DoubleBarriers.place("nowhere", "start");
-    refused(Reason.UNKNOWN_NAMESPACE, barriers.enter(elsewhere, session(), 2));
-    refused(Reason.UNKNOWN_NAMESPACE, barriers.leave(elsewhere, session(), 0));
-    refused(Reason.UNKNOWN_NAMESPACE, barriers.open(elsewhere));
+    refused(ErrorCode.UNKNOWN_NAMESPACE, barriers.enter(elsewhere, session(), 2));
+    refused(ErrorCode.UNKNOWN_NAMESPACE, barriers.leave(elsewhere, session(), 0));
+    refused(ErrorCode.UNKNOWN_NAMESPACE, barriers.open(elsewhere));
     refusedWithoutSession(barriers.enter(start, 4_711, 2));
     assertEquals(List.of(), barrier().waiting());
   }

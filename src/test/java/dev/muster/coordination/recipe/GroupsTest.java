@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.coordination.CoordinationException.Reason;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.Place;
-import dev.muster.core.Bytes;
-import dev.muster.core.LimitExceededException;
-import dev.muster.core.Limits;
+import dev.muster.error.ErrorCode;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.core.Limits;
 import org.junit.jupiter.api.Test;
 
 class GroupsTest extends RecipeWorld {
@@ -37,7 +37,7 @@ class GroupsTest extends RecipeWorld {
     assertEquals(joined.modifiedRevision(), member.joinedRevision());
     get(groups.leave(workers, "w1", one));
     assertNull(Groups.find(state(), workers, "w1"));
-    refused(Reason.UNKNOWN_MEMBER, groups.leave(workers, "w1", one));
+    refused(ErrorCode.UNKNOWN_MEMBER, groups.leave(workers, "w1", one));
   }
 
   @Test
@@ -47,10 +47,10 @@ class GroupsTest extends RecipeWorld {
     get(groups.join(workers, "w1", one, DATA));
     assertEquals(
         "1",
-        refused(Reason.MEMBER_TAKEN, groups.join(workers, "w1", two, DATA))
+        refused(ErrorCode.MEMBER_TAKEN, groups.join(workers, "w1", two, DATA))
             .members()
             .get("session"));
-    refused(Reason.MEMBER_TAKEN, groups.leave(workers, "w1", two));
+    refused(ErrorCode.MEMBER_TAKEN, groups.leave(workers, "w1", two));
     kill(one);
     assertTrue(get(groups.join(workers, "w1", two, DATA)).created());
     refusedWithoutSession(groups.join(workers, "w2", one, DATA));
@@ -65,14 +65,14 @@ class GroupsTest extends RecipeWorld {
     for (int i = 0; i < CoordinationLimits.GROUP_MEMBERS_MAX; i++) {
       get(groups.join(workers, "w" + i, one, Bytes.EMPTY));
     }
-    refused(Reason.TOO_MANY_MEMBERS, groups.join(workers, "one-more", session(), DATA));
+    refused(ErrorCode.TOO_MANY_MEMBERS, groups.join(workers, "one-more", session(), DATA));
     get(groups.join(workers, "w7", one, DATA));
   }
 
   @Test
   void needsTheNamespace() {
     Place elsewhere = Groups.place("nowhere", "workers");
-    refused(Reason.UNKNOWN_NAMESPACE, groups.join(elsewhere, "w1", session(), DATA));
-    refused(Reason.UNKNOWN_NAMESPACE, groups.leave(elsewhere, "w1", session()));
+    refused(ErrorCode.UNKNOWN_NAMESPACE, groups.join(elsewhere, "w1", session(), DATA));
+    refused(ErrorCode.UNKNOWN_NAMESPACE, groups.leave(elsewhere, "w1", session()));
   }
 }

@@ -5,19 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.coordination.CoordinationException;
-import dev.muster.coordination.CoordinationException.Reason;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.Place;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.LimitExceededException;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Steps;
-import dev.muster.ledger.Turns;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.Turns;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -122,12 +122,11 @@ class QueuesTest extends RecipeWorld {
     add("b");
     long one = session();
     Queues.Taken a = take(one);
-    refused(Reason.STALE_TOKEN, queues.acknowledge(mails, one, a.token() + 1));
+    refused(ErrorCode.STALE_TOKEN, queues.acknowledge(mails, one, a.token() + 1));
     get(queues.acknowledge(mails, one, a.token()));
-    refused(Reason.STALE_TOKEN, queues.acknowledge(mails, one, a.token()));
+    refused(ErrorCode.STALE_TOKEN, queues.acknowledge(mails, one, a.token()));
     Queues.Taken b = take(one);
-    CoordinationException stale =
-        refused(Reason.STALE_TOKEN, queues.requeue(mails, one, a.token()));
+    MusterException stale = refused(ErrorCode.STALE_TOKEN, queues.requeue(mails, one, a.token()));
     assertEquals(b.token(), stale.members().get("actual"));
     assertEquals(1, queue().length(), "nothing happened to what it holds now");
   }
@@ -136,12 +135,13 @@ class QueuesTest extends RecipeWorld {
   void tellsThatNothingIsFree() {
     long one = session();
     long two = session();
-    refused(Reason.QUEUE_EMPTY, queues.take(mails, one));
+    refused(ErrorCode.QUEUE_EMPTY, queues.take(mails, one));
     assertFalse(Queues.mayTake(state(), mails, one));
     add("a");
     assertTrue(Queues.mayTake(state(), mails, one));
     take(one);
-    assertEquals(1, refused(Reason.QUEUE_EMPTY, queues.take(mails, two)).members().get("length"));
+    assertEquals(
+        1, refused(ErrorCode.QUEUE_EMPTY, queues.take(mails, two)).members().get("length"));
     assertFalse(Queues.mayTake(state(), mails, two));
     assertTrue(Queues.mayTake(state(), mails, one), "it has one");
   }
@@ -171,7 +171,7 @@ class QueuesTest extends RecipeWorld {
     for (int i = 1; i < CoordinationLimits.QUEUE_ITEMS_MAX; i++) {
       add("");
     }
-    refused(Reason.QUEUE_FULL, queues.add(mails, Bytes.EMPTY, "a/b"));
+    refused(ErrorCode.QUEUE_FULL, queues.add(mails, Bytes.EMPTY, "a/b"));
     long one = session();
     get(queues.acknowledge(mails, one, take(one).token()));
     add("");
@@ -180,8 +180,8 @@ class QueuesTest extends RecipeWorld {
   @Test
   void needsTheNamespaceAndTheSession() {
     Place elsewhere = Queues.place("nowhere", "mails");
-    refused(Reason.UNKNOWN_NAMESPACE, queues.add(elsewhere, Bytes.EMPTY, "a/b"));
-    refused(Reason.UNKNOWN_NAMESPACE, queues.take(elsewhere, session()));
+    refused(ErrorCode.UNKNOWN_NAMESPACE, queues.add(elsewhere, Bytes.EMPTY, "a/b"));
+    refused(ErrorCode.UNKNOWN_NAMESPACE, queues.take(elsewhere, session()));
     refusedWithoutSession(queues.take(mails, 4_711));
     refusedWithoutSession(queues.requeue(mails, 4_711, 1));
   }
@@ -194,7 +194,7 @@ class QueuesTest extends RecipeWorld {
   void nobodyGetsWhatAnotherHas() {
     int items = Steps.ATTEMPTS_MAX / 2 - 1;
     ExecutorService pool = Executors.newFixedThreadPool(4);
-    try (LocalLedger shared = new LocalLedger(System::currentTimeMillis, pool)) {
+    try (LocalStore shared = new LocalStore(System::currentTimeMillis, pool)) {
       shared.submitElsewhere(
           new Command.Transact(
               List.of(),
@@ -214,7 +214,7 @@ class QueuesTest extends RecipeWorld {
             new Command.OpenSession(session, 5_000, "test", Bytes.wrap(new byte[] {1})));
         consumers.add(consumeAll(nodes.get((int) (session % 2)), session, done));
       }
-      consumers.forEach(each -> refused(Reason.QUEUE_EMPTY, each));
+      consumers.forEach(each -> refused(ErrorCode.QUEUE_EMPTY, each));
       assertEquals(items, done.size());
       Set<Long> ids = new TreeSet<>();
       Set<Long> tokens = new TreeSet<>();

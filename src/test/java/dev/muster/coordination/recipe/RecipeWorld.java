@@ -4,18 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.muster.coordination.CoordinationException;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Steps;
-import dev.muster.ledger.Turns;
-import dev.muster.namespace.NamespaceNodes;
-import dev.muster.session.SessionException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.Turns;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -28,8 +28,8 @@ import org.junit.jupiter.api.BeforeEach;
 abstract class RecipeWorld {
   static final String NAMESPACE = "shop";
 
-  final LocalLedger ledger = new LocalLedger();
-  final Steps steps = new Steps(ledger, new Turns());
+  final LocalStore store = new LocalStore();
+  final Steps steps = new Steps(store, new Turns());
   private long sessions;
 
   @BeforeEach
@@ -39,31 +39,30 @@ abstract class RecipeWorld {
 
   @AfterEach
   void close() {
-    ledger.close();
+    store.close();
   }
 
   State state() {
-    return ledger.local();
+    return store.local();
   }
 
   void submit(Change... changes) {
     assertInstanceOf(
-        Reply.Done.class,
-        ledger.submitElsewhere(new Command.Transact(List.of(), List.of(changes))));
+        Reply.Done.class, store.submitElsewhere(new Command.Transact(List.of(), List.of(changes))));
   }
 
   long session() {
     long id = ++sessions;
     assertInstanceOf(
         Reply.Done.class,
-        ledger.submitElsewhere(
+        store.submitElsewhere(
             new Command.OpenSession(id, 5_000, "test", Bytes.wrap(new byte[] {1}))));
     return id;
   }
 
   void kill(long... ids) {
     for (long id : ids) {
-      ledger.submitElsewhere(new Command.CloseSessions(List.of(), List.of(id)));
+      store.submitElsewhere(new Command.CloseSessions(List.of(), List.of(id)));
     }
   }
 
@@ -77,18 +76,15 @@ abstract class RecipeWorld {
     }
   }
 
-  static CoordinationException refused(
-      CoordinationException.Reason reason, CompletableFuture<?> future) {
+  static MusterException refused(ErrorCode reason, CompletableFuture<?> future) {
     Throwable cause = assertThrows(CompletionException.class, () -> get(future)).getCause();
-    CoordinationException refusal = assertInstanceOf(CoordinationException.class, cause);
-    assertEquals(reason, refusal.reason());
+    MusterException refusal = assertInstanceOf(MusterException.class, cause);
+    assertEquals(reason, refusal.code());
     return refusal;
   }
 
   static void refusedWithoutSession(CompletableFuture<?> future) {
     Throwable cause = assertThrows(CompletionException.class, () -> get(future)).getCause();
-    assertEquals(
-        SessionException.Reason.NO_SESSION,
-        assertInstanceOf(SessionException.class, cause).reason());
+    assertEquals(ErrorCode.UNKNOWN_SESSION, assertInstanceOf(MusterException.class, cause).code());
   }
 }

@@ -4,17 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.ForwardingLedger;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ForwardingStore;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -61,11 +61,11 @@ class ClaimsRandomTest {
   }
 
   /** Has every command looked at before anybody learns of it. */
-  private static final class Watched extends ForwardingLedger {
+  private static final class Watched extends ForwardingStore {
     private final Runnable look;
 
-    Watched(Ledger ledger, Runnable look) {
-      super(ledger);
+    Watched(ReplicatedStore store, Runnable look) {
+      super(store);
       this.look = look;
     }
 
@@ -81,8 +81,8 @@ class ClaimsRandomTest {
     private final Deque<Runnable> toRun = new ArrayDeque<>();
     private final SyncWorld world =
         new SyncWorld(
-            new LocalLedger(System::currentTimeMillis, toRun::add),
-            ledger -> new Watched(ledger, this::check));
+            new LocalStore(System::currentTimeMillis, toRun::add),
+            store -> new Watched(store, this::check));
     private final Random random;
     private final List<Claims> nodes;
     private final Successions successions;
@@ -96,7 +96,7 @@ class ClaimsRandomTest {
     Run(Random random) {
       this.random = random;
       this.nodes = List.of(world.claims, world.claimsOfAnotherNode(), world.claimsOfAnotherNode());
-      this.successions = new Successions(new Watched(world.ledger, this::check));
+      this.successions = new Successions(new Watched(world.store, this::check));
       ask(world.claims.configure(KEYS.get(3), new SyncSettings(3, 0)));
       run();
       ask(world.claims.configure(KEYS.get(2), new SyncSettings(null, 1_000)));
@@ -105,11 +105,11 @@ class ClaimsRandomTest {
           new Command.Transact(
               List.of(),
               List.of(
-                  new Change.Ensure(Tenure.PATH.parent(), Life.persistent()),
-                  new Change.Put(Tenure.PATH, Bytes.EMPTY, Change.attributes(Map.of()))));
-      world.ledger.submitElsewhere(claim);
-      successions.begin(new Tenure(world.ledger.local().revision()));
-      before = world.ledger.agreed();
+                  new Change.Ensure(LeaderTerm.PATH.parent(), Life.persistent()),
+                  new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, Change.attributes(Map.of()))));
+      world.store.submitElsewhere(claim);
+      successions.begin(new LeaderTerm(world.store.local().revision()));
+      before = world.store.agreed();
     }
 
     /** What was answered is looked at, one by one. */
@@ -135,10 +135,10 @@ class ClaimsRandomTest {
       assertTrue(asked.stream().allMatch(CompletableFuture::isDone), "all were answered");
       for (SyncKey key : KEYS) {
         assertFalse(
-            Claims.canSettle(world.ledger.local(), key), key + ": nobody waits for what is free");
+            Claims.canSettle(world.store.local(), key), key + ": nobody waits for what is free");
         assertEquals(List.of(), world.see(key).embargoes());
         for (Contender waiter : world.see(key).waiters()) {
-          assertTrue(isStopped(world.ledger.local(), waiter, key), key + ": nobody waits in vain");
+          assertTrue(isStopped(world.store.local(), waiter, key), key + ": nobody waits in vain");
         }
       }
       world.close();
@@ -198,7 +198,7 @@ class ClaimsRandomTest {
             catchUp();
           } else {
             lagging = true;
-            world.ledger.holdBack();
+            world.store.holdBack();
           }
         }
       }
@@ -229,7 +229,7 @@ class ClaimsRandomTest {
     }
 
     private void elsewhere(Command command) {
-      world.ledger.submitElsewhere(command);
+      world.store.submitElsewhere(command);
       check();
     }
 
@@ -286,11 +286,11 @@ class ClaimsRandomTest {
 
     private void catchUp() {
       lagging = false;
-      world.ledger.catchUp();
+      world.store.catchUp();
     }
 
     private void check() {
-      State now = world.ledger.agreed();
+      State now = world.store.agreed();
       if (!NamespaceNodes.exists(before, SyncWorld.NAMESPACE)) {
         before = now;
         return;

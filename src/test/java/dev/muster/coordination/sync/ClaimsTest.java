@@ -10,12 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.coordination.CoordinationException;
-import dev.muster.coordination.CoordinationException.Reason;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Path;
-import dev.muster.session.SessionException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -86,11 +85,11 @@ class ClaimsTest {
     long two = world.open();
     world.lock(A, one);
     world.lock(A, two);
-    long before = world.ledger.local().revision();
+    long before = world.store.local().revision();
 
     assertEquals(world.token(A, one), world.lock(A, one).tokens().get(A));
     assertEquals(1, world.lock(A, two).position());
-    assertEquals(before, world.ledger.local().revision());
+    assertEquals(before, world.store.local().revision());
   }
 
   @Test
@@ -98,13 +97,13 @@ class ClaimsTest {
     long one = world.open();
     long two = world.open();
     world.lock(A, one);
-    long before = world.ledger.local().revision();
+    long before = world.store.local().revision();
 
-    CoordinationException refusal =
-        refused(Reason.NOT_ACQUIRED, claims.claim(one(A, Claim.exclusive()), two, false));
+    MusterException refusal =
+        refused(ErrorCode.NOT_ACQUIRED, claims.claim(one(A, Claim.exclusive()), two, false));
 
     assertTrue(refusal.members().get("holders").toString().contains("session " + one));
-    assertEquals(before, world.ledger.local().revision());
+    assertEquals(before, world.store.local().revision());
     assertEquals(List.of(), world.waiters(A));
   }
 
@@ -117,7 +116,7 @@ class ClaimsTest {
     world.lock(A, waiting);
     world.die(dead); // free, but for one who has waited for it
 
-    refused(Reason.NOT_ACQUIRED, claims.claim(one(A, Claim.exclusive()), trying, false));
+    refused(ErrorCode.NOT_ACQUIRED, claims.claim(one(A, Claim.exclusive()), trying, false));
   }
 
   @Test
@@ -143,9 +142,9 @@ class ClaimsTest {
     long two = world.open();
     world.lock(A, one);
 
-    refused(Reason.NOT_HELD, claims.release(List.of(A), two, null));
-    refused(Reason.NOT_HELD, claims.release(List.of(B), two, null));
-    refused(Reason.STALE_TOKEN, claims.release(List.of(A), one, world.token(A, one) - 1));
+    refused(ErrorCode.NOT_HELD, claims.release(List.of(A), two, null));
+    refused(ErrorCode.NOT_HELD, claims.release(List.of(B), two, null));
+    refused(ErrorCode.STALE_TOKEN, claims.release(List.of(A), one, world.token(A, one) - 1));
     assertEquals(List.of(one), world.holders(A));
   }
 
@@ -159,7 +158,7 @@ class ClaimsTest {
     get(claims.release(List.of(A), two, null));
 
     assertEquals(List.of(), world.waiters(A));
-    refused(Reason.NOT_ACQUIRED, claims.withdraw(List.of(A), two, SyncWorld.REQUEST));
+    refused(ErrorCode.NOT_ACQUIRED, claims.withdraw(List.of(A), two, SyncWorld.REQUEST));
   }
 
   @Test
@@ -180,8 +179,8 @@ class ClaimsTest {
     world.lock(A, one);
     world.lock(A, two);
 
-    CoordinationException refusal =
-        refused(Reason.NOT_ACQUIRED, claims.withdraw(List.of(A), two, SyncWorld.REQUEST));
+    MusterException refusal =
+        refused(ErrorCode.NOT_ACQUIRED, claims.withdraw(List.of(A), two, SyncWorld.REQUEST));
     assertEquals("The lock 'a' is held by 'session " + one + "'.", refusal.getMessage());
     assertEquals(0, refusal.members().get("waiters"), "who has left waits no longer");
     assertEquals(List.of(), world.waiters(A));
@@ -192,8 +191,8 @@ class ClaimsTest {
     long one = world.open();
     world.die(one);
 
-    assertThrows(SessionException.class, () -> world.lock(A, one));
-    assertThrows(SessionException.class, () -> get(claims.release(List.of(A), one, null)));
+    assertThrows(MusterException.class, () -> world.lock(A, one));
+    assertThrows(MusterException.class, () -> get(claims.release(List.of(A), one, null)));
   }
 
   @Test
@@ -201,15 +200,15 @@ class ClaimsTest {
     long one = world.open();
     SyncKey nowhere = new SyncKey("nowhere", Kind.LOCK, "a");
 
-    refused(Reason.UNKNOWN_NAMESPACE, claims.claim(one(nowhere, Claim.exclusive()), one, true));
-    assertNull(world.ledger.local().tree().find(Path.of("/muster/coordination/nowhere")));
+    refused(ErrorCode.UNKNOWN_NAMESPACE, claims.claim(one(nowhere, Claim.exclusive()), one, true));
+    assertNull(world.store.local().tree().find(Path.of("/muster/coordination/nowhere")));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "a/b", "a b", "-a", "\u0007", "a,b", "a=b"})
   void namesAreChecked(String name) {
-    CoordinationException refused = assertThrows(CoordinationException.class, () -> lock(name));
-    assertEquals(Reason.INVALID_NAME, refused.reason());
+    MusterException refused = assertThrows(MusterException.class, () -> lock(name));
+    assertEquals(ErrorCode.INVALID_NAME, refused.code());
   }
 
   // ---- readers and writers
@@ -270,7 +269,7 @@ class ClaimsTest {
     get(claims.release(List.of(A), one, null));
 
     world.read(A, one);
-    refused(Reason.CLAIM_DIFFERS, claims.claim(one(A, Claim.exclusive()), one, true));
+    refused(ErrorCode.CLAIM_DIFFERS, claims.claim(one(A, Claim.exclusive()), one, true));
   }
 
   // ---- several nodes
@@ -281,10 +280,10 @@ class ClaimsTest {
     long two = world.open();
     Claims other = world.claimsOfAnotherNode();
 
-    world.ledger.holdBack();
+    world.store.holdBack();
     CompletableFuture<Standing> first = claims.claim(one(A, Claim.exclusive()), one, true);
     CompletableFuture<Standing> second = other.claim(one(A, Claim.exclusive()), two, true);
-    world.ledger.catchUp();
+    world.store.catchUp();
 
     assertTrue(get(first).isHeld());
     assertEquals(1, get(second).position());
@@ -298,10 +297,10 @@ class ClaimsTest {
     Claims other = world.claimsOfAnotherNode();
     world.lock(A, one);
 
-    world.ledger.holdBack();
+    world.store.holdBack();
     CompletableFuture<Released> released = claims.release(List.of(A), one, null);
     CompletableFuture<Standing> came = other.claim(one(A, Claim.exclusive()), two, true);
-    world.ledger.catchUp();
+    world.store.catchUp();
 
     get(released);
     get(came);
@@ -314,12 +313,12 @@ class ClaimsTest {
     world.lock(A, one);
     long two = world.open();
 
-    world.ledger.holdBack();
+    world.store.holdBack();
     CompletableFuture<Released> released = claims.release(List.of(A), one, null);
     CompletableFuture<Standing> tried =
         world.claimsOfAnotherNode().claim(one(A, Claim.exclusive()), two, false);
     assertFalse(tried.isDone(), "what it saw held may be free");
-    world.ledger.catchUp();
+    world.store.catchUp();
 
     get(released);
     assertTrue(get(tried).isHeld());
@@ -332,7 +331,7 @@ class ClaimsTest {
     long one = world.open();
     get(claims.configure(A, new SyncSettings(null, 1_000)));
     world.lock(A, one);
-    refused(Reason.IN_USE, claims.delete(A));
+    refused(ErrorCode.IN_USE, claims.delete(A));
     get(claims.release(List.of(A), one, null));
 
     get(claims.delete(A));
@@ -343,9 +342,9 @@ class ClaimsTest {
   @Test
   void theSameSettingsAgainChangeNothing() {
     get(claims.configure(A, new SyncSettings(null, 1_000)));
-    long before = world.ledger.local().revision();
+    long before = world.store.local().revision();
     get(claims.configure(A, new SyncSettings(null, 1_000)));
-    assertEquals(before, world.ledger.local().revision());
+    assertEquals(before, world.store.local().revision());
   }
 
   @Test
@@ -360,16 +359,16 @@ class ClaimsTest {
     get(claims.proclaim(election, one, term, new Claim(1, "", Bytes.utf8("\"new\""))));
     assertEquals("\"new\"", world.see(election).holder(one).data().utf8());
     assertEquals(term, world.token(election, one), "the term goes on");
-    CoordinationException refusal =
+    MusterException refusal =
         refused(
-            Reason.NOT_HELD,
+            ErrorCode.NOT_HELD,
             claims.proclaim(election, two, null, new Claim(1, "", Bytes.utf8("\"usurper\""))));
     assertTrue(
         refusal
             .getMessage()
             .endsWith("is waiting for election 'scheduler' and does not hold it yet."));
     refused(
-        Reason.STALE_TOKEN,
+        ErrorCode.STALE_TOKEN,
         claims.proclaim(election, one, term - 1, new Claim(1, "", Bytes.utf8("\"old\""))));
 
     get(claims.release(List.of(election), one, null));
@@ -394,6 +393,6 @@ class ClaimsTest {
             .revision();
 
     assertEquals(List.of(two), world.holders(A));
-    assertEquals(revision, world.ledger.local().tree().find(record).stat().createdRevision());
+    assertEquals(revision, world.store.local().tree().find(record).stat().createdRevision());
   }
 }

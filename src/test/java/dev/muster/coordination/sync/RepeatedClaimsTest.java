@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.coordination.CoordinationException.Reason;
+import dev.muster.error.ErrorCode;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,7 +75,7 @@ class RepeatedClaimsTest {
     assertEquals(1, get(claims.withdraw(ONLY_A, waiter, FIRST)).position());
     assertFalse(get(claims.abandon(ONLY_A, waiter, FIRST)));
     assertEquals(List.of(waiter, next), world.waiters(A));
-    refused(Reason.NOT_ACQUIRED, otherNode.withdraw(ONLY_A, waiter, SECOND));
+    refused(ErrorCode.NOT_ACQUIRED, otherNode.withdraw(ONLY_A, waiter, SECOND));
     assertEquals(List.of(next), world.waiters(A));
   }
 
@@ -96,7 +96,7 @@ class RepeatedClaimsTest {
 
     get(claims.abandon(ONLY_A, waiter, SECOND));
     assertEquals(List.of(waiter), world.waiters(A));
-    refused(Reason.NOT_ACQUIRED, claims.withdraw(ONLY_A, waiter, FIRST));
+    refused(ErrorCode.NOT_ACQUIRED, claims.withdraw(ONLY_A, waiter, FIRST));
   }
 
   @Test
@@ -117,8 +117,8 @@ class RepeatedClaimsTest {
     ask(claims, FIRST);
     ask(otherNode, SECOND);
     handOver();
-    assertTrue(Claims.isKept(world.ledger.local(), ONLY_A, waiter, SECOND));
-    assertFalse(Claims.isKept(world.ledger.local(), ONLY_A, waiter, FIRST));
+    assertTrue(Claims.isKept(world.store.local(), ONLY_A, waiter, SECOND));
+    assertFalse(Claims.isKept(world.store.local(), ONLY_A, waiter, FIRST));
 
     assertTrue(get(claims.withdraw(ONLY_A, waiter, FIRST)).isHeld());
 

@@ -10,10 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.coordination.CoordinationException;
-import dev.muster.coordination.CoordinationException.Reason;
-import dev.muster.core.Bytes;
-import dev.muster.core.LimitExceededException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.LimitExceededException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -38,14 +38,14 @@ class SemaphoreClaimsTest {
     long one = world.open();
     long two = world.open();
     long three = world.open();
-    refused(Reason.UNKNOWN_SEMAPHORE, claims.claim(one(pool, Claim.of(1)), one, true));
+    refused(ErrorCode.UNKNOWN_SEMAPHORE, claims.claim(one(pool, Claim.of(1)), one, true));
     get(claims.configure(pool, new SyncSettings(3, 0)));
 
     assertTrue(world.claim(pool, one, Claim.of(2)).isHeld());
     assertFalse(world.claim(pool, two, Claim.of(2)).isHeld());
     assertFalse(world.claim(pool, three, Claim.of(1)).isHeld(), "none overtakes another");
     assertEquals(1, world.see(pool).free());
-    refused(Reason.INVALID_PERMITS, claims.claim(one(pool, Claim.of(4)), three, true));
+    refused(ErrorCode.INVALID_PERMITS, claims.claim(one(pool, Claim.of(4)), three, true));
 
     get(claims.release(List.of(pool), one, null));
     assertEquals(List.of(two, three), world.holders(pool));
@@ -88,7 +88,7 @@ class SemaphoreClaimsTest {
 
     assertEquals(List.of(one, small), world.holders(pool));
     assertEquals(List.of(), world.waiters(pool));
-    refused(Reason.INVALID_PERMITS, claims.claim(one(pool, Claim.of(5)), large, true));
+    refused(ErrorCode.INVALID_PERMITS, claims.claim(one(pool, Claim.of(5)), large, true));
   }
 
   @Test
@@ -115,23 +115,22 @@ class SemaphoreClaimsTest {
 
     get(claims.release(List.of(A), one, null));
     assertEquals(List.of(), world.holders(A));
-    refused(Reason.NOT_ACQUIRED, claims.withdraw(List.of(A), two, SyncWorld.REQUEST));
+    refused(ErrorCode.NOT_ACQUIRED, claims.withdraw(List.of(A), two, SyncWorld.REQUEST));
     assertEquals(List.of(three), world.waiters(A));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, -1, Integer.MIN_VALUE})
   void noPermitsAreNoClaim(int permits) {
-    CoordinationException refused =
-        assertThrows(CoordinationException.class, () -> Claim.of(permits));
-    assertEquals(Reason.INVALID_PERMITS, refused.reason());
-    assertThrows(CoordinationException.class, () -> new SyncSettings(permits, 0));
+    MusterException refused = assertThrows(MusterException.class, () -> Claim.of(permits));
+    assertEquals(ErrorCode.INVALID_PERMITS, refused.code());
+    assertThrows(MusterException.class, () -> new SyncSettings(permits, 0));
   }
 
   @Test
   void textsAreBounded() {
     assertThrows(LimitExceededException.class, () -> new Claim(1, "x".repeat(257), Bytes.EMPTY));
-    assertThrows(CoordinationException.class, () -> new Claim(1, "a\u0000b", Bytes.EMPTY));
+    assertThrows(MusterException.class, () -> new Claim(1, "a\u0000b", Bytes.EMPTY));
     assertThrows(LimitExceededException.class, () -> new SyncSettings(null, 600_001));
   }
 }

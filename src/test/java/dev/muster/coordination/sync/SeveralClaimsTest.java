@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.coordination.CoordinationException;
-import dev.muster.coordination.CoordinationException.Reason;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -35,14 +35,14 @@ class SeveralClaimsTest {
     long two = world.open();
     world.lock(B, one);
 
-    refused(Reason.NOT_ACQUIRED, claims.claim(all(A, B, C), two, false));
+    refused(ErrorCode.NOT_ACQUIRED, claims.claim(all(A, B, C), two, false));
     assertEquals(List.of(), world.holders(A));
     Standing waiting = get(claims.claim(all(A, B, C), two, true));
     assertFalse(waiting.isHeld());
     assertEquals(List.of(), world.holders(A), "who waits holds nothing");
 
     get(claims.release(List.of(B), one, null));
-    Standing held = Claims.standing(world.ledger.local(), List.of(A, B, C), two);
+    Standing held = Claims.standing(world.store.local(), List.of(A, B, C), two);
     assertEquals(3, held.tokens().size());
     get(claims.release(List.of(A, B, C), two, null));
     assertEquals(List.of(), world.holders(A));
@@ -58,7 +58,7 @@ class SeveralClaimsTest {
     assertEquals(List.of(A, C), get(claims.release(List.of(A, B, C), one, token)).keys());
 
     assertEquals(List.of(one), world.holders(B));
-    refused(Reason.STALE_TOKEN, claims.release(List.of(A, B, C), one, token));
+    refused(ErrorCode.STALE_TOKEN, claims.release(List.of(A, B, C), one, token));
   }
 
   @Test
@@ -71,12 +71,12 @@ class SeveralClaimsTest {
     assertEquals(
         "The session is waiting for lock 'a' in write mode, lock 'b' in write mode, but now"
             + " requests lock 'a' in read mode. Release the existing claim first.",
-        refused(Reason.CLAIM_DIFFERS, claims.claim(SyncWorld.one(A, Claim.shared()), one, true))
+        refused(ErrorCode.CLAIM_DIFFERS, claims.claim(SyncWorld.one(A, Claim.shared()), one, true))
             .getMessage());
     assertEquals(
         "The session holds lock 'a', has no claim on lock 'b'. Release the locks, then acquire"
             + " them together.",
-        refused(Reason.CLAIM_DIFFERS, claims.claim(all(A, B), holder, true)).getMessage());
+        refused(ErrorCode.CLAIM_DIFFERS, claims.claim(all(A, B), holder, true)).getMessage());
   }
 
   @Test
@@ -118,7 +118,7 @@ class SeveralClaimsTest {
     long one = world.open();
     world.lock(A, one);
 
-    refused(Reason.CLAIM_DIFFERS, claims.claim(all(A, B), one, true));
+    refused(ErrorCode.CLAIM_DIFFERS, claims.claim(all(A, B), one, true));
   }
 
   @Test
@@ -136,8 +136,9 @@ class SeveralClaimsTest {
     world.lock(A, one);
     get(claims.claim(all(A, B), several, true));
 
-    CoordinationException refusal =
-        refused(Reason.NOT_ACQUIRED, claims.claim(one(B, Claim.exclusive()), world.open(), false));
+    MusterException refusal =
+        refused(
+            ErrorCode.NOT_ACQUIRED, claims.claim(one(B, Claim.exclusive()), world.open(), false));
 
     assertEquals("The lock 'b' has no holder, with 1 waiter.", refusal.getMessage());
   }
@@ -196,7 +197,7 @@ class SeveralClaimsTest {
     world.lock(C, holder);
     get(claims.claim(all(A, B), several, true));
 
-    refused(Reason.NOT_ACQUIRED, claims.claim(all(B), holder, false));
+    refused(ErrorCode.NOT_ACQUIRED, claims.claim(all(B), holder, false));
     assertFalse(world.lock(B, holder).isHeld());
     get(claims.release(List.of(A), stranger, null));
     assertEquals(List.of(several), world.holders(B));
@@ -211,6 +212,6 @@ class SeveralClaimsTest {
 
     Contender waiter = world.see(B).waiter(several);
 
-    assertEquals(List.of(holder), world.see(B).inTheWayOf(world.ledger.local(), waiter));
+    assertEquals(List.of(holder), world.see(B).inTheWayOf(world.store.local(), waiter));
   }
 }

@@ -7,12 +7,12 @@ import static dev.muster.coordination.sync.SyncWorld.one;
 import static dev.muster.coordination.sync.SyncWorld.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.coordination.CoordinationException.Reason;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.duty.Tenure;
+import dev.muster.error.ErrorCode;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.leader.LeaderTerm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ class SuccessionsTest {
 
   private final SyncWorld world = new SyncWorld();
   private final Claims claims = world.claims;
-  private final Successions successions = new Successions(world.ledger);
+  private final Successions successions = new Successions(world.store);
   private long clock;
 
   @AfterEach
@@ -38,10 +38,10 @@ class SuccessionsTest {
         new Command.Transact(
             List.of(),
             List.of(
-                new Change.Ensure(Tenure.PATH.parent(), Life.persistent()),
-                new Change.Put(Tenure.PATH, Bytes.EMPTY, Change.attributes(Map.of())))));
+                new Change.Ensure(LeaderTerm.PATH.parent(), Life.persistent()),
+                new Change.Put(LeaderTerm.PATH, Bytes.EMPTY, Change.attributes(Map.of())))));
     clock = 0;
-    successions.begin(new Tenure(world.ledger.local().revision()));
+    successions.begin(new LeaderTerm(world.store.local().revision()));
   }
 
   /** So much later; the second tick sees what the first one did. */
@@ -111,7 +111,7 @@ class SuccessionsTest {
     tick(0);
     tick(4_999);
     assertEquals(List.of(), world.holders(A));
-    refused(Reason.NOT_ACQUIRED, claims.claim(one(A, Claim.exclusive()), world.open(), false));
+    refused(ErrorCode.NOT_ACQUIRED, claims.claim(one(A, Claim.exclusive()), world.open(), false));
     tick(1);
     assertEquals(List.of(waiting), world.holders(A));
   }
@@ -126,7 +126,7 @@ class SuccessionsTest {
     tick(0);
 
     long late = world.open();
-    refused(Reason.NOT_ACQUIRED, claims.claim(one(A, Claim.exclusive()), late, false));
+    refused(ErrorCode.NOT_ACQUIRED, claims.claim(one(A, Claim.exclusive()), late, false));
     tick(5_000);
     assertEquals(true, get(claims.claim(one(A, Claim.exclusive()), late, false)).isHeld());
   }
@@ -216,7 +216,8 @@ class SuccessionsTest {
     world.submit(
         new Command.Transact(
             List.of(),
-            List.of(new Change.Put(Tenure.PATH, Bytes.utf8("x"), Change.attributes(Map.of())))));
+            List.of(
+                new Change.Put(LeaderTerm.PATH, Bytes.utf8("x"), Change.attributes(Map.of())))));
 
     world.die(dead);
     tick(0);

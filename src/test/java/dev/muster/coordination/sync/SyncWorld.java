@@ -4,18 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.muster.coordination.CoordinationException;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Steps;
-import dev.muster.ledger.Turns;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.Turns;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -34,24 +35,24 @@ final class SyncWorld implements AutoCloseable {
 
   private static final Path FILLER = Path.of("/filler");
 
-  final LocalLedger ledger;
+  final LocalStore store;
   final Claims claims;
-  private final Ledger seen;
+  private final ReplicatedStore seen;
   private long sessions = 100;
 
   SyncWorld() {
-    this(new LocalLedger(), UnaryOperator.identity());
+    this(new LocalStore(), UnaryOperator.identity());
   }
 
   /**
    * @param seen the ledger as the claims see it
    */
-  SyncWorld(LocalLedger ledger, UnaryOperator<Ledger> seen) {
-    this.ledger = ledger;
-    this.seen = seen.apply(ledger);
+  SyncWorld(LocalStore store, UnaryOperator<ReplicatedStore> seen) {
+    this.store = store;
+    this.seen = seen.apply(store);
     this.claims = claimsOfAnotherNode();
     Change namespace = new Change.Ensure(NamespaceNodes.path(NAMESPACE), Life.persistent());
-    ledger.submitElsewhere(new Command.Transact(List.of(), List.of(namespace)));
+    store.submitElsewhere(new Command.Transact(List.of(), List.of(namespace)));
   }
 
   /** What does not take turns with the others. */
@@ -91,11 +92,11 @@ final class SyncWorld implements AutoCloseable {
   }
 
   void submit(Command command) {
-    assertInstanceOf(Reply.Done.class, get(ledger.submit(command)));
+    assertInstanceOf(Reply.Done.class, get(store.submit(command)));
   }
 
   Synchronizer see(SyncKey key) {
-    return Synchronizer.of(ledger.local(), key);
+    return Synchronizer.of(store.local(), key);
   }
 
   /** Claims one thing alone, and waits for it in the queue. */
@@ -149,15 +150,14 @@ final class SyncWorld implements AutoCloseable {
     }
   }
 
-  static CoordinationException refused(
-      CoordinationException.Reason reason, CompletableFuture<?> future) {
-    CoordinationException refused = assertThrows(CoordinationException.class, () -> get(future));
-    assertEquals(reason, refused.reason());
+  static MusterException refused(ErrorCode reason, CompletableFuture<?> future) {
+    MusterException refused = assertThrows(MusterException.class, () -> get(future));
+    assertEquals(reason, refused.code());
     return refused;
   }
 
   @Override
   public void close() {
-    ledger.close();
+    store.close();
   }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Acl;
+import dev.muster.store.core.Acl;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.backup.ClusterRestore;
-import dev.muster.core.Acl;
-import dev.muster.core.Bytes;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.State;
+import dev.muster.store.core.Acl;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

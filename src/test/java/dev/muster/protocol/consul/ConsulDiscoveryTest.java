@@ -3,12 +3,12 @@ package dev.muster.protocol.consul;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Change;
-import dev.muster.core.Command;
 import dev.muster.discovery.InstanceKey;
-import dev.muster.ledger.Ledger;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.watch.WaitingCalls;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
@@ -39,7 +39,7 @@ class ConsulDiscoveryTest {
   private static final String HEALTH = "health/service/web";
 
   @Inject WaitingCalls waiting;
-  @Inject Ledger ledger;
+  @Inject ReplicatedStore store;
 
   private String namespace;
 
@@ -84,7 +84,7 @@ class ConsulDiscoveryTest {
     assertEquals("[]", emptied.join().body().strip());
     assertTrue(index(emptied.join()) > index);
     // Deletes the empty service, as the leader eventually does.
-    ledger
+    store
         .submit(
             new Command.Transact(
                 List.of(), List.of(new Change.Delete(InstanceKey.servicePath(namespace, "web")))))

@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.State;
-import dev.muster.ledger.ClusterStatus;
-import dev.muster.ledger.Ledger;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.cluster.ReplicaStatus;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ClusterStatus;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -32,10 +32,10 @@ class ConsulQueryTest {
   private boolean waited;
   private final ReplicaStatus replica =
       new ReplicaStatus(
-          (Ledger)
+          (ReplicatedStore)
               Proxy.newProxyInstance(
                   getClass().getClassLoader(),
-                  new Class<?>[] {Ledger.class},
+                  new Class<?>[] {ReplicatedStore.class},
                   (proxy, method, arguments) ->
                       method.getName().equals("local")
                           ? state
@@ -57,7 +57,7 @@ class ConsulQueryTest {
     leader = null;
     assertEquals(
         ErrorCode.UNAVAILABLE,
-        assertThrows(ServiceException.class, () -> run(false, VERSION)).code());
+        assertThrows(MusterException.class, () -> run(false, VERSION)).code());
   }
 
   @Test

@@ -12,7 +12,7 @@ import dev.muster.protocol.contract.ProtocolClient.Reason;
 import dev.muster.protocol.contract.ProtocolClient.RejectedException;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
-import dev.muster.raft.Await;
+import dev.muster.store.raft.Await;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;

@@ -2,7 +2,7 @@ package dev.muster.protocol.contract;
 
 import static io.restassured.RestAssured.given;
 
-import dev.muster.duty.MemoryHeartbeats;
+import dev.muster.store.leader.MemoryHeartbeats;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import jakarta.inject.Inject;

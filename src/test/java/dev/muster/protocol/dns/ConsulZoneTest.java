@@ -6,9 +6,9 @@ import static dev.muster.protocol.dns.DnsWorld.telling;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Command;
-import dev.muster.core.Feature;
 import dev.muster.discovery.Health;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Random;
@@ -90,7 +90,7 @@ class ConsulZoneTest {
 
   @Test
   void handlesSpacesPortZeroAndLongMetadata() throws IOException {
-    world.ledger.submit(new Command.EnableFeature(Feature.EXTENDED_CATALOG)).join();
+    world.store.submit(new Command.EnableFeature(Feature.EXTENDED_CATALOG)).join();
     world.put("my$20app", "a", at("10.0.0.1", 80));
     world.put(
         "my$20app",

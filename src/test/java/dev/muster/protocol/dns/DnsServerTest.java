@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.ledger.UnavailableException;
+import dev.muster.store.replicated.UnavailableException;
 import java.io.IOException;
 import java.net.BindException;
 import java.time.Duration;
@@ -189,7 +189,7 @@ class DnsServerTest extends ServedWorld {
   void knowsNothingUntilItHasCaughtUpAndGoesOnWithoutAMajority() throws Exception {
     many(1);
     assertEquals(Rcode.NOERROR, ask(query("cart.shop.muster.", Type.A)).getRcode());
-    world.ledger.stall();
+    world.store.stall();
     assertEquals(Rcode.NOERROR, ask(query("cart.shop.muster.", Type.A)).getRcode());
 
     int first = port;
@@ -197,9 +197,9 @@ class DnsServerTest extends ServedWorld {
       port = get(later.listen().toCompletionStage().toCompletableFuture());
       assertEquals(Rcode.SERVFAIL, ask(query("cart.shop.muster.", Type.A)).getRcode());
       assertEquals(Rcode.REFUSED, ask(query("example.", Type.A)).getRcode());
-      world.ledger.giveUp(UnavailableException.Outcome.NOT_DONE);
+      world.store.giveUp(UnavailableException.Outcome.NOT_DONE);
       assertEquals(Rcode.SERVFAIL, ask(query("cart.shop.muster.", Type.A)).getRcode());
-      world.ledger.resume();
+      world.store.resume();
       long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
       while (ask(query("cart.shop.muster.", Type.A)).getRcode() != Rcode.NOERROR) {
         assertTrue(System.nanoTime() < deadline, "it tries again");

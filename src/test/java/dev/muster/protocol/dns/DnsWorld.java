@@ -1,11 +1,5 @@
 package dev.muster.protocol.dns;
 
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.core.State;
 import dev.muster.discovery.Discovery;
 import dev.muster.discovery.Draining;
 import dev.muster.discovery.Health;
@@ -16,12 +10,18 @@ import dev.muster.discovery.Port;
 import dev.muster.discovery.Presence;
 import dev.muster.discovery.Registration;
 import dev.muster.discovery.Verdicts;
-import dev.muster.discovery.check.AddressPolicy;
-import dev.muster.duty.MemoryHeartbeats;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.discovery.health.check.AddressPolicy;
 import dev.muster.service.discovery.PublicCatalog;
-import dev.muster.session.Sessions;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.MemoryHeartbeats;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.session.Sessions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -36,14 +36,14 @@ import java.util.concurrent.TimeoutException;
 final class DnsWorld implements AutoCloseable {
   static final String NAMESPACE = "shop";
 
-  final LocalLedger ledger = new LocalLedger();
-  final PublicCatalog catalog = new PublicCatalog(ledger);
+  final LocalStore store = new LocalStore();
+  final PublicCatalog catalog = new PublicCatalog(store);
   private final MemoryHeartbeats heartbeats = new MemoryHeartbeats();
   private final Discovery discovery =
       new Discovery(
-          ledger, new Sessions(ledger, heartbeats), heartbeats, AddressPolicy.NONE, () -> 0);
-  private final Verdicts verdicts = new Verdicts(ledger, () -> 0);
-  private final Draining draining = new Draining(ledger, verdicts, () -> 0);
+          store, new Sessions(store, heartbeats), heartbeats, AddressPolicy.NONE, () -> 0);
+  private final Verdicts verdicts = new Verdicts(store, () -> 0);
+  private final Draining draining = new Draining(store, verdicts, () -> 0);
 
   DnsWorld() {
     namespace(NAMESPACE);
@@ -62,14 +62,14 @@ final class DnsWorld implements AutoCloseable {
   }
 
   private void write(List<Change> changes) {
-    Reply reply = get(ledger.submit(new Command.Transact(List.of(), changes)));
+    Reply reply = get(store.submit(new Command.Transact(List.of(), changes)));
     if (!(reply instanceof Reply.Done)) {
       throw new AssertionError(reply);
     }
   }
 
   State state() {
-    return ledger.local();
+    return store.local();
   }
 
   static Instance at(String address, int port) {
@@ -171,6 +171,6 @@ final class DnsWorld implements AutoCloseable {
 
   @Override
   public void close() {
-    ledger.close();
+    store.close();
   }
 }

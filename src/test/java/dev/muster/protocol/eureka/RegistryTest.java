@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.ledger.Ledger;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Json;
 import dev.muster.protocol.rest.Http;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.discovery.ServiceSets;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 @QuarkusTest
 class RegistryTest {
-  @Inject Ledger ledger;
+  @Inject ReplicatedStore store;
   private EurekaApi eureka;
   private long nowMillis;
 
@@ -102,7 +102,7 @@ class RegistryTest {
     assertEquals(List.of("a ADDED"), changes(node));
     eureka.register("b", "");
     assertEquals(
-        ErrorCode.UNAVAILABLE, assertThrows(ServiceException.class, () -> refreshed(node)).code());
+        ErrorCode.UNAVAILABLE, assertThrows(MusterException.class, () -> refreshed(node)).code());
     eureka.send(200, "DELETE", "apps/CART/a", "");
     assertEquals(List.of("b ADDED"), changes(node));
   }
@@ -112,7 +112,7 @@ class RegistryTest {
   }
 
   private Registry refreshed(Registry node) {
-    node.refresh(ServiceSets.of(ledger.local(), eureka.namespace()));
+    node.refresh(ServiceSets.of(store.local(), eureka.namespace()));
     return node;
   }
 

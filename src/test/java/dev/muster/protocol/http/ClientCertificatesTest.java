@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.cluster.Ports;
-import dev.muster.probe.Certificates;
+import dev.muster.discovery.health.probe.Certificates;
 import dev.muster.protocol.nacos.NacosTestClient;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.watch.WaitingCalls;

@@ -5,17 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.access.Identity;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Event;
-import dev.muster.core.Path;
-import dev.muster.ledger.LocalLedger;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.Call;
 import dev.muster.service.Caller;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Workers;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ChangeStream;
@@ -23,7 +17,13 @@ import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StreamEvent;
 import dev.muster.service.watch.WaitingCalls;
 import dev.muster.service.watch.WatchPoint;
-import dev.muster.watch.Scope;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Event;
+import dev.muster.store.core.Path;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.watch.Scope;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
@@ -45,7 +45,7 @@ class EventStreamTest {
   private static final long NEVER = 3_600_000;
 
   private final Vertx vertx = Vertx.vertx();
-  private final LocalLedger ledger = new LocalLedger();
+  private final LocalStore store = new LocalStore();
   private final WaitingCalls watchers = new WaitingCalls();
 
   /** Looks whether the client may still follow. */
@@ -54,7 +54,7 @@ class EventStreamTest {
   @AfterEach
   void close() throws Exception {
     vertx.close().toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
-    ledger.close();
+    store.close();
   }
 
   private Socket open(EventStream.Pace pace, Function<Event, StreamEvent> describe)
@@ -64,7 +64,7 @@ class EventStreamTest {
 
   private Socket open(Scope scope, EventStream.Pace pace, Function<Event, StreamEvent> describe)
       throws Exception {
-    return open(scope, pace, describe, ledger.local().revision());
+    return open(scope, pace, describe, store.local().revision());
   }
 
   private Socket open(
@@ -83,7 +83,7 @@ class EventStreamTest {
                             return Identity.ANYONE;
                           });
               new ChangeStream(
-                      new BlockingQueries(ledger, watchers, vertx),
+                      new BlockingQueries(store, watchers, vertx),
                       call,
                       new WatchPoint(scope, PATH),
                       describe)
@@ -111,19 +111,19 @@ class EventStreamTest {
   }
 
   private long put(Path path, String text) {
-    ledger
+    store
         .submit(
             new Command.Transact(
                 List.of(),
                 List.of(new Change.Put(path, Bytes.utf8(text), Change.attributes(Map.of())))))
         .join();
-    return ledger.local().revision();
+    return store.local().revision();
   }
 
   @Test
   void anIdleStreamTellsHowFarItHasSeen() throws Exception {
     put(PATH, "x");
-    long begin = ledger.local().revision();
+    long begin = store.local().revision();
     try (Socket socket = open(new EventStream.Pace(20, NEVER), EventStreamTest::describe)) {
       Http.readUntil(socket, "event: bookmark\ndata: {\"revision\":" + begin + "}\n\n");
       long elsewhere = put(Path.of("/y"), "y");
@@ -141,7 +141,7 @@ class EventStreamTest {
       watchers.accessHasChanged(); // somebody else's
       again =
           () -> {
-            throw new ServiceException(ErrorCode.INVALID_TOKEN, "it was deleted");
+            throw new MusterException(ErrorCode.INVALID_TOKEN, "it was deleted");
           };
       watchers.accessHasChanged();
       String end = Http.readUntil(socket, "it was deleted");
@@ -163,7 +163,7 @@ class EventStreamTest {
 
   @Test
   void whoMissedOnlyWhatIsNotForThemIsUpToDateAtOnce() throws Exception {
-    long after = ledger.local().revision();
+    long after = store.local().revision();
     long hidden = put(PATH, "x");
     try (Socket socket =
         open(Scope.SUBTREE, new EventStream.Pace(NEVER, NEVER), event -> null, after)) {
@@ -175,14 +175,14 @@ class EventStreamTest {
   void whatIsForgottenMeanwhileResetsTheStream() throws Exception {
     try (Socket socket = open(new EventStream.Pace(NEVER, NEVER), EventStreamTest::describe)) {
       Http.readUntil(socket, "\n\n");
-      ledger.holdBack();
-      ledger.submitElsewhere(
+      store.holdBack();
+      store.submitElsewhere(
           new Command.Transact(
               List.of(),
               List.of(new Change.Put(PATH, Bytes.utf8("x"), Change.attributes(Map.of())))));
-      ledger.restoreFromSnapshot();
+      store.restoreFromSnapshot();
       String rest = rest(socket, "event: reset");
-      assertTrue(rest.contains("data: {\"oldest\":" + ledger.local().revision() + "}\n\n"), rest);
+      assertTrue(rest.contains("data: {\"oldest\":" + store.local().revision() + "}\n\n"), rest);
       assertFalse(rest.contains("event: put"), rest);
     }
     assertEquals(0, watchers.count());
@@ -192,7 +192,7 @@ class EventStreamTest {
   void aFailureIsTold() throws Exception {
     try (Socket socket = open(new EventStream.Pace(NEVER, NEVER), EventStreamTest::describe)) {
       Http.readUntil(socket, "\n\n");
-      ledger.close();
+      store.close();
       String rest = rest(socket, "event: problem");
       assertTrue(rest.contains("\"status\":503,\"code\":\"unavailable\""), rest);
     }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.muster.service.ServiceException;
+import dev.muster.error.MusterException;
 import io.vertx.core.MultiMap;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -48,7 +48,7 @@ class TrustedProxiesTest {
   })
   void aMalformedHeaderIsNamed(String name, String value) {
     headers.add(name, value);
-    var error = assertThrows(ServiceException.class, () -> proxies.resolve("10.0.0.1", headers));
+    var error = assertThrows(MusterException.class, () -> proxies.resolve("10.0.0.1", headers));
     assertEquals(name, error.members().get("header"));
     assertNull(proxies.resolve("10.0.1.1", headers));
   }

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.access.Admittance;
 import dev.muster.access.Identity;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.Errors;
-import dev.muster.service.ServiceException;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
@@ -46,7 +46,7 @@ public class UnreadableRequestsTest {
     }
 
     @Override
-    public HttpResult reject(RoutingContext context, ServiceException error) {
+    public HttpResult reject(RoutingContext context, MusterException error) {
       return ProblemDetails.result(error).withHeader("Protocol", basePath);
     }
   }

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.item.Configs;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
 import io.quarkus.test.junit.QuarkusTest;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -148,7 +148,7 @@ class EventStreamsTest extends WaitingRequests {
     try (Socket socket = open(list(namespace))) {
       Http.readUntil(socket, "event: bookmark\n");
       var text = Change.attributes(Map.of("content-type", "text/plain"));
-      ledger
+      store
           .submit(
               new Command.Transact(
                   List.of(),
@@ -168,7 +168,7 @@ class EventStreamsTest extends WaitingRequests {
     String namespace = Http.namespace();
     long first = Http.put(namespace, "x", "one");
     Http.put(namespace, "x", "two");
-    ledger.restoreFromSnapshot(); // which brings no history
+    store.restoreFromSnapshot(); // which brings no history
     given()
         .accept("text/event-stream")
         .header("Last-Event-ID", first)
@@ -193,7 +193,7 @@ class EventStreamsTest extends WaitingRequests {
       Http.readUntil(socket, "event: bookmark\n");
       var text = Change.attributes(Map.of("content-type", "text/" + "x".repeat(4_000)));
       for (int i = 0; i < 2_000; i++) {
-        ledger
+        store
             .submit(
                 new Command.Transact(
                     List.of(),

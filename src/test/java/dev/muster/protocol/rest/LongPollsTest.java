@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.item.Configs;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Reply;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Reply;
 import io.quarkus.test.junit.QuarkusTest;
 import java.io.IOException;
 import java.net.Socket;
@@ -123,7 +123,7 @@ class LongPollsTest extends WaitingRequests {
       assertEquals(404, answer.statusCode());
       assertTrue(answer.body().contains("\"code\":\"unknown-namespace\""), answer.body());
     }
-    assertEquals(0, ledger.parked());
+    assertEquals(0, store.parked());
   }
 
   @Test
@@ -189,10 +189,10 @@ class LongPollsTest extends WaitingRequests {
   private void catchUpWithTwo() throws Exception {
     String namespace = Http.namespace();
     Http.put(namespace, "x", "old");
-    ledger.holdBack();
+    store.holdBack();
     Reply.Done done =
         (Reply.Done)
-            ledger.submitElsewhere(
+            store.submitElsewhere(
                 new Command.Transact(
                     List.of(),
                     List.of(
@@ -206,7 +206,7 @@ class LongPollsTest extends WaitingRequests {
         poll(Http.item(namespace, "x"), done.revision(), 2);
     Http.await("both wait", () -> watchers.count() == 2 || read.isDone() || poll.isDone());
     assertFalse(read.isDone());
-    ledger.catchUp();
+    store.catchUp();
     assertEquals("new", answer(read).body());
     assertEquals(304, answer(poll).statusCode());
   }

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.UnavailableException.Outcome;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.UnavailableException.Outcome;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import jakarta.inject.Inject;
@@ -23,11 +23,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @QuarkusTest
 class UnavailableTest {
-  @Inject LocalLedger ledger;
+  @Inject LocalStore store;
 
   @AfterEach
   void quorumIsBack() {
-    ledger.resume();
+    store.resume();
   }
 
   /**
@@ -38,7 +38,7 @@ class UnavailableTest {
     Http.await(
         "it is given up",
         () -> {
-          ledger.giveUp(outcome);
+          store.giveUp(outcome);
           return request.isDone();
         });
     return request.join();
@@ -48,7 +48,7 @@ class UnavailableTest {
   @CsvSource({"NOT_DONE, not-done", "UNKNOWN, unknown"})
   void aWriteTellsWhetherItMayHaveHappened(Outcome outcome, String text) {
     String namespace = Http.namespace();
-    ledger.stall();
+    store.stall();
     CompletableFuture<HttpResponse<String>> write =
         HttpClient.newHttpClient()
             .sendAsync(
@@ -68,7 +68,7 @@ class UnavailableTest {
   @Test
   void aReadHasNoOutcomeToTell() {
     String namespace = Http.namespace();
-    ledger.stall();
+    store.stall();
     CompletableFuture<HttpResponse<String>> read =
         Http.getLater(Http.API + "/namespaces/" + namespace + "?consistency=linearizable");
     HttpResponse<String> answer = givenUp(read, Outcome.UNKNOWN);
@@ -86,7 +86,7 @@ class UnavailableTest {
         .get("/q/health/ready")
         .then()
         .body("checks.find { it.name == 'cluster' }.data.leader", equalTo("local"));
-    ledger.stall();
+    store.stall();
     given().get("/api/v1/namespaces/" + namespace).then().statusCode(200);
     given().get("/q/health/ready").then().statusCode(503).body("status", equalTo("DOWN"));
     given().get("/q/health/live").then().statusCode(200);

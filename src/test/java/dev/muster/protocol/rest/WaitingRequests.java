@@ -1,9 +1,9 @@
 package dev.muster.protocol.rest;
 
 import dev.muster.config.delivery.DeliveryRecorder;
-import dev.muster.ledger.LocalLedger;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.watch.WaitingCalls;
+import dev.muster.store.replicated.LocalStore;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.inject.Inject;
 import org.junit.jupiter.api.AfterAll;
@@ -13,15 +13,15 @@ import org.junit.jupiter.api.BeforeEach;
 /** Tests of requests that wait: whatever becomes of them, each leaves nothing behind. */
 public abstract class WaitingRequests {
   @Inject public WaitingCalls watchers;
-  @Inject public LocalLedger ledger;
+  @Inject public LocalStore store;
 
   /** Nor did a test of another class, whose client may not have been missed yet. */
   @BeforeEach
   @AfterEach
   void nothingIsLeft() {
-    ledger.catchUp();
+    store.catchUp();
     awaitParked(0);
-    Http.await("nobody waits", () -> ledger.parked() == 0);
+    Http.await("nobody waits", () -> store.parked() == 0);
   }
 
   /** Which is written a moment later: not while another class looks whether anything is. */

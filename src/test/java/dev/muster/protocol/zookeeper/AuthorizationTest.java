@@ -15,14 +15,14 @@ import dev.muster.access.Roles;
 import dev.muster.access.Tokens;
 import dev.muster.access.Verb;
 import dev.muster.audit.Act;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.ledger.Precondition;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.Precondition;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -70,7 +70,7 @@ class AuthorizationTest {
   private void publish(String item, String content) throws Exception {
     Path path = Path.of(item);
     Reply reply =
-        door.ledger
+        door.store
             .submit(
                 new Command.Transact(
                     List.of(),
@@ -138,21 +138,21 @@ class AuthorizationTest {
   @Test
   void whatNoRoleGivesTakesNoEntryOfTheLog() throws Exception {
     ZooKeeper client = door.connect();
-    long applied = door.ledger.local().applied();
+    long applied = door.store.local().applied();
     for (int i = 0; i < 10; i++) {
       assertThrows(KeeperException.NoAuthException.class, () -> client.setData("/free", null, -1));
     }
     assertThrows(
         KeeperException.NoAuthException.class,
         () -> client.multi(List.of(Op.delete("/free", -1), Op.delete("/other", -1))));
-    assertEquals(applied, door.ledger.local().applied());
+    assertEquals(applied, door.store.local().applied());
   }
 
   @Test
   void instancesAreRegisteredNotWritten() throws Exception {
     String instance = "/services/shop/payment/p1";
     byte[] json = "{\"address\":\"10.0.0.1\",\"port\":1}".getBytes(StandardCharsets.UTF_8);
-    door.ledger
+    door.store
         .submit(
             new Command.Transact(
                 List.of(),

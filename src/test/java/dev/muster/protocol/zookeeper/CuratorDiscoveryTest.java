@@ -8,12 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Reply;
 import dev.muster.discovery.Discovery;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.Hosts;
@@ -25,12 +19,18 @@ import dev.muster.discovery.Registration;
 import dev.muster.discovery.ServiceSettings;
 import dev.muster.discovery.Services;
 import dev.muster.discovery.StoredInstance;
-import dev.muster.discovery.check.AddressPolicy;
-import dev.muster.duty.MemoryHeartbeats;
-import dev.muster.namespace.NamespaceNodes;
-import dev.muster.raft.Await;
-import dev.muster.selector.Selector;
-import dev.muster.session.Sessions;
+import dev.muster.discovery.health.check.AddressPolicy;
+import dev.muster.format.selector.Selector;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Reply;
+import dev.muster.store.leader.MemoryHeartbeats;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.raft.Await;
+import dev.muster.store.session.Sessions;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -162,14 +162,14 @@ class CuratorDiscoveryTest {
 
   private void submit(Change... changes) throws Exception {
     Reply reply =
-        door.ledger
+        door.store
             .submit(new Command.Transact(List.of(), List.of(changes)))
             .get(60, TimeUnit.SECONDS);
     assertTrue(reply instanceof Reply.Done, reply::toString);
   }
 
   private Node found() {
-    return door.ledger.local().tree().find(KEY.path());
+    return door.store.local().tree().find(KEY.path());
   }
 
   private Instance catalogued() {
@@ -218,8 +218,8 @@ class CuratorDiscoveryTest {
     MemoryHeartbeats heartbeats = new MemoryHeartbeats();
     Discovery discovery =
         new Discovery(
-            door.ledger,
-            new Sessions(door.ledger, heartbeats),
+            door.store,
+            new Sessions(door.store, heartbeats),
             heartbeats,
             AddressPolicy.NONE,
             System::currentTimeMillis);
@@ -309,7 +309,7 @@ class CuratorDiscoveryTest {
       own.registerService(instance);
       assertEquals(List.of(instance), List.copyOf(own.queryForInstances("payment")));
       client.create().forPath("/services/own/payment/.service", new byte[1]);
-      Node service = door.ledger.local().tree().find(InstanceKey.servicePath("own", "payment"));
+      Node service = door.store.local().tree().find(InstanceKey.servicePath("own", "payment"));
       assertEquals(0, InstanceKey.count(service));
       assertEquals(ServiceSettings.DEFAULT, ServiceSettings.of(service));
     }
@@ -414,12 +414,12 @@ class CuratorDiscoveryTest {
     assertEquals(instance, curators.queryForInstance(key.service(), key.id()));
     assertEquals(
         "my_app_1",
-        StoredInstance.decode(door.ledger.local().tree().find(key.path()).data()).address());
+        StoredInstance.decode(door.store.local().tree().find(key.path()).data()).address());
   }
 
   private Services setWeightRule(int weight) throws Exception {
     var rule = new ServiceSettings.WeightRule(Selector.parse("id=p1"), weight);
-    Services services = new Services(door.ledger);
+    Services services = new Services(door.store);
     services
         .change("shop", "payment", null, settings -> settings.withWeights(List.of(rule)))
         .get(20, TimeUnit.SECONDS);

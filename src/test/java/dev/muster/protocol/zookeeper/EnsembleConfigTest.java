@@ -3,15 +3,15 @@ package dev.muster.protocol.zookeeper;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Reply;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.ClusterMembership.Role;
-import dev.muster.ledger.ClusterStatus.Member;
-import dev.muster.raft.Await;
 import dev.muster.service.znode.EnsembleConfig;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Reply;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.raft.Await;
+import dev.muster.store.replicated.ClusterMembership.Role;
+import dev.muster.store.replicated.ClusterStatus.Member;
 import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.Map;
@@ -45,9 +45,10 @@ class EnsembleConfigTest {
     server = new LocalServer();
     client = server.connect();
     var claim =
-        new Command.Transact(List.of(), List.of(new Change.Ensure(Tenure.PATH, Life.persistent())));
-    task = new EnsembleConfig(server.ledger, () -> members);
-    task.begin(new Tenure(((Reply.Done) server.ledger.submit(claim).join()).revision()));
+        new Command.Transact(
+            List.of(), List.of(new Change.Ensure(LeaderTerm.PATH, Life.persistent())));
+    task = new EnsembleConfig(server.store, () -> members);
+    task.begin(new LeaderTerm(((Reply.Done) server.store.submit(claim).join()).revision()));
   }
 
   @AfterEach

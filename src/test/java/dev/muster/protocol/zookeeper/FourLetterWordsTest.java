@@ -3,9 +3,9 @@ package dev.muster.protocol.zookeeper;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.ledger.ClusterMembership;
-import dev.muster.ledger.ClusterStatus;
-import dev.muster.ledger.ClusterStatus.Member;
+import dev.muster.store.replicated.ClusterMembership;
+import dev.muster.store.replicated.ClusterStatus;
+import dev.muster.store.replicated.ClusterStatus.Member;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

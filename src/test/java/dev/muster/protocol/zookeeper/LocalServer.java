@@ -10,17 +10,17 @@ import dev.muster.access.Users;
 import dev.muster.audit.Attempt;
 import dev.muster.audit.Journal;
 import dev.muster.audit.Outcome;
-import dev.muster.duty.MemoryHeartbeats;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Steps;
-import dev.muster.ledger.Turns;
 import dev.muster.protocol.zookeeper.sasl.SaslAuthenticator;
 import dev.muster.service.Policy;
 import dev.muster.service.RateLimits;
 import dev.muster.service.access.AuthenticationService;
 import dev.muster.service.znode.ZnodeAuthenticator;
 import dev.muster.service.znode.ZnodeService;
-import dev.muster.session.Sessions;
+import dev.muster.store.leader.MemoryHeartbeats;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.Turns;
+import dev.muster.store.session.Sessions;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
@@ -50,11 +50,11 @@ final class LocalServer implements Contestant {
   private static final long PATIENCE_SECONDS = 30;
 
   final ExecutorService executor = Executors.newFixedThreadPool(2);
-  final LocalLedger ledger = new LocalLedger(System::currentTimeMillis, executor);
+  final LocalStore store = new LocalStore(System::currentTimeMillis, executor);
   final MemoryHeartbeats heartbeats = new MemoryHeartbeats();
-  final Steps steps = new Steps(ledger, new Turns());
+  final Steps steps = new Steps(store, new Turns());
   final AtomicLong now = new AtomicLong(System.currentTimeMillis());
-  final Tokens tokens = new Tokens(ledger, steps, now::get);
+  final Tokens tokens = new Tokens(store, steps, now::get);
 
   private final Path auditDirectory = Files.createTempDirectory(Path.of("target"), "audit");
   private final Journal journal =
@@ -84,17 +84,17 @@ final class LocalServer implements Contestant {
     var authority = new Authority();
     var rateLimits =
         new RateLimits(Admittance.TOKENS, new RateLimiter(), new SimpleMeterRegistry());
-    var signIns = new SignIns(new Users(ledger, steps), ledger, steps, now::get);
+    var signIns = new SignIns(new Users(store, steps), store, steps, now::get);
     var authenticator =
         new ZnodeAuthenticator(
-            new Policy(ledger, authority, rateLimits, journal),
-            new AuthenticationService(ledger, tokens, signIns, new Holders(), authority),
+            new Policy(store, authority, rateLimits, journal),
+            new AuthenticationService(store, tokens, signIns, new Holders(), authority),
             tokens,
             trusted,
             settings.superUser());
     znodes =
         new ZnodeService(
-            ledger, new Sessions(ledger, heartbeats), authenticator, settings.enforcesQuotas());
+            store, new Sessions(store, heartbeats), authenticator, settings.enforcesQuotas());
     server = new ZooKeeperServer(vertx, znodes, settings, sasl, fsync);
     port =
         server
@@ -181,7 +181,7 @@ final class LocalServer implements Contestant {
     server.close();
     vertx.close().toCompletionStage().toCompletableFuture().join();
     journal.close();
-    ledger.close();
+    store.close();
     executor.shutdownNow();
   }
 }

@@ -3,7 +3,7 @@ package dev.muster.protocol.zookeeper;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.raft.Await;
+import dev.muster.store.raft.Await;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
@@ -35,14 +35,14 @@ class OvertakenReadsTest {
 
   @Test
   void eachReadSeesTheWritesBeforeItOnly() throws Exception {
-    long revision = door.ledger.agreed().revision();
-    door.ledger.holdBack();
+    long revision = door.store.agreed().revision();
+    door.store.holdBack();
     write(client, "/a");
     CompletableFuture<Integer> first = read("/a", null);
     write(client, "/a");
     CompletableFuture<Integer> second = read("/a", null);
-    Await.until("both writes are agreed on", () -> door.ledger.agreed().revision() == revision + 2);
-    door.ledger.catchUp();
+    Await.until("both writes are agreed on", () -> door.store.agreed().revision() == revision + 2);
+    door.store.catchUp();
     assertEquals(1, first.get(60, TimeUnit.SECONDS));
     assertEquals(2, second.get(60, TimeUnit.SECONDS));
   }
@@ -50,21 +50,21 @@ class OvertakenReadsTest {
   @Test
   void whatWasReadNeverGoesBack() throws Exception {
     ZooKeeper other = door.connect();
-    long revision = door.ledger.agreed().revision();
-    door.ledger.holdBack();
+    long revision = door.store.agreed().revision();
+    door.store.holdBack();
     write(client, "/a");
     CompletableFuture<Integer> first = read("/b", event -> {}); // from the newest state on
     client.delete("/", -1, (code, of, context) -> {}, null); // refused without asking anybody
     CompletableFuture<Integer> second = read("/b", null);
     write(client, "/a"); // waits for the first read, not for the second
     Await.until(
-        "the first write is agreed on", () -> door.ledger.agreed().revision() == revision + 1);
+        "the first write is agreed on", () -> door.store.agreed().revision() == revision + 1);
     write(other, "/b");
-    Await.until("the other's, too", () -> door.ledger.agreed().revision() == revision + 2);
+    Await.until("the other's, too", () -> door.store.agreed().revision() == revision + 2);
     Await.until(
         "all have arrived",
         () -> WireClient.fourLetters(door.address(), "srvr").contains("Outstanding: 6"));
-    door.ledger.catchUp();
+    door.store.catchUp();
     assertEquals(1, first.get(60, TimeUnit.SECONDS));
     assertEquals(1, second.get(60, TimeUnit.SECONDS));
   }
@@ -72,15 +72,15 @@ class OvertakenReadsTest {
   @Test
   void aSessionEndsBehindTheAnswersBeforeIt() throws Exception {
     long session = client.getSessionId();
-    door.ledger.holdBack();
+    door.store.holdBack();
     write(client, "/a");
     CompletableFuture<Integer> read = read("/a", null);
     CompletableFuture<Void> closed = CompletableFuture.runAsync(this::closeClient);
     Await.until(
         "all have arrived",
         () -> WireClient.fourLetters(door.address(), "srvr").contains("Outstanding: 3"));
-    assertTrue(door.ledger.agreed().sessions().containsKey(session));
-    door.ledger.catchUp();
+    assertTrue(door.store.agreed().sessions().containsKey(session));
+    door.store.catchUp();
     assertEquals(1, read.get(60, TimeUnit.SECONDS));
     closed.get(60, TimeUnit.SECONDS);
   }
@@ -90,17 +90,16 @@ class OvertakenReadsTest {
   @Tag("extended")
   void aSessionEndsAlsoIfItsClientIsGoneBeforeTheAnswers() throws Exception {
     long session = client.getSessionId();
-    door.ledger.holdBack();
+    door.store.holdBack();
     write(client, "/a");
     CompletableFuture<Void> closed = CompletableFuture.runAsync(this::closeClient);
     Await.until(
         "all have arrived",
         () -> WireClient.fourLetters(door.address(), "srvr").contains("Outstanding: 2"));
     client.getTestable().closeSocket();
-    Await.until(
-        "its end is agreed on", () -> !door.ledger.agreed().sessions().containsKey(session));
-    door.ledger.catchUp();
-    Await.until("it is over", () -> !door.ledger.local().sessions().containsKey(session));
+    Await.until("its end is agreed on", () -> !door.store.agreed().sessions().containsKey(session));
+    door.store.catchUp();
+    Await.until("it is over", () -> !door.store.local().sessions().containsKey(session));
     closed.get(60, TimeUnit.SECONDS);
   }
 

@@ -62,7 +62,7 @@ class ReadOnlyTest {
       long session = writer.getSessionId();
       writer.create("/a", new byte[1], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
 
-      door.ledger.stall();
+      door.store.stall();
       await(heard, EventType.None, KeeperState.Disconnected);
       ZooKeeper reader = door.connectReader(events::add);
       await(events, EventType.None, KeeperState.ConnectedReadOnly);
@@ -82,9 +82,9 @@ class ReadOnlyTest {
       ZooKeeper brief = door.connectReader(event -> {});
       brief.exists("/", false);
       brief.close();
-      assertEquals(0, door.ledger.hanging(), "nothing is asked of a majority");
+      assertEquals(0, door.store.hanging(), "nothing is asked of a majority");
 
-      door.ledger.resume();
+      door.store.resume();
       await(heard, EventType.None, KeeperState.SyncConnected);
       assertEquals(session, writer.getSessionId());
       await(events, EventType.None, KeeperState.SyncConnected);
@@ -113,10 +113,10 @@ class ReadOnlyTest {
     try (LocalServer door = door(false)) {
       BlockingQueue<WatchedEvent> heard = new LinkedBlockingQueue<>();
       door.connect(heard::add);
-      door.ledger.stall();
+      door.store.stall();
       await(heard, EventType.None, KeeperState.Disconnected);
       assertEquals(false, isServed(door, 0, true));
-      door.ledger.resume();
+      door.store.resume();
     }
   }
 }

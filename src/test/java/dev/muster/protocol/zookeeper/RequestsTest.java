@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Path;
-import dev.muster.raft.Await;
 import dev.muster.service.znode.KeeperCode;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Path;
+import dev.muster.store.raft.Await;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -36,7 +36,7 @@ class RequestsTest {
     CountDownLatch answered = new CountDownLatch(sent);
     try (LocalServer door = new LocalServer()) {
       ZooKeeper client = door.connect();
-      door.ledger.holdBack();
+      door.store.holdBack();
       for (int i = 0; i < sent; i++) {
         client.setData("/a", null, -1, (code, path, context, stat) -> answered.countDown(), null);
       }
@@ -44,7 +44,7 @@ class RequestsTest {
       for (int i = 0; i < 50; i++) {
         assertEquals(ZooKeeperLimits.OUTSTANDING_MAX, outstanding(door));
       }
-      door.ledger.catchUp();
+      door.store.catchUp();
       assertTrue(answered.await(60, TimeUnit.SECONDS), "all are answered");
     }
   }
@@ -53,14 +53,14 @@ class RequestsTest {
   void nobodyWaitsForWhatWasAbandoned() throws Exception {
     try (LocalServer door = new LocalServer()) {
       ZooKeeper client = door.connect();
-      door.ledger.holdBack();
+      door.store.holdBack();
       for (int i = 0; i < 3; i++) {
         client.setData("/a", null, -1, (code, path, context, stat) -> {}, null);
       }
       Await.until("they wait", () -> outstanding(door) == 3);
       client.getTestable().closeSocket();
       Await.until("none waits", () -> outstanding(door) == 0);
-      door.ledger.catchUp();
+      door.store.catchUp();
     }
   }
 
@@ -96,8 +96,8 @@ class RequestsTest {
     try (LocalServer door = new LocalServer()) {
       ZooKeeper client = door.connect();
       client.create("/a", new byte[1], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-      door.ledger.holdBack();
-      door.ledger.submitElsewhere(
+      door.store.holdBack();
+      door.store.submitElsewhere(
           new Command.Transact(
               List.of(), List.of(new Change.SetData(Path.of("/a"), Bytes.wrap(new byte[2])))));
       assertEquals(1, client.getData("/a", false, null).length, "this node lags");
@@ -105,7 +105,7 @@ class RequestsTest {
       client.sync("/", (code, path, context) -> {}, null);
       client.getData("/a", false, (code, path, context, data, stat) -> read.complete(data), null);
       Await.until("they wait", () -> outstanding(door) == 2);
-      door.ledger.catchUp();
+      door.store.catchUp();
       assertArrayEquals(new byte[2], read.get(60, TimeUnit.SECONDS));
     }
   }

@@ -3,7 +3,7 @@ package dev.muster.protocol.zookeeper;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.muster.probe.Certificates;
+import dev.muster.discovery.health.probe.Certificates;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.PfxOptions;

@@ -2,17 +2,17 @@ package dev.muster.protocol.zookeeper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Path;
-import dev.muster.ledger.LocalLedger;
 import dev.muster.service.znode.ClientWatches;
 import dev.muster.service.znode.WatchEvent;
 import dev.muster.service.znode.ZnodeCaller;
 import dev.muster.service.znode.ZnodeClient;
 import dev.muster.service.znode.ZnodeService;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Path;
+import dev.muster.store.replicated.LocalStore;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -59,14 +59,14 @@ class ViewTest {
   @Test
   void whoHasHeardOfAChangeReadsIt() throws Exception {
     try (LocalServer server = new LocalServer()) {
-      LocalLedger ledger = server.ledger;
+      LocalStore store = server.store;
       Hasty watcher = new Hasty(server.znodes);
       server
           .znodes
           .view()
           .withWatches(
               watcher, watches -> watches.add(PATH.toString(), ClientWatches.WatchType.DATA));
-      ledger
+      store
           .submit(
               new Command.Transact(
                   List.of(),
@@ -74,7 +74,7 @@ class ViewTest {
                       new Change.Create(
                           PATH, Bytes.EMPTY, TreePMap.empty(), Life.persistent(), false))))
           .get(60, TimeUnit.SECONDS);
-      assertEquals(ledger.local().revision(), watcher.read.get(60, TimeUnit.SECONDS));
+      assertEquals(store.local().revision(), watcher.read.get(60, TimeUnit.SECONDS));
     }
   }
 }

@@ -7,15 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.namespace.NamespaceNodes;
 import dev.muster.service.znode.KeeperCode;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.namespace.NamespaceNodes;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ class ZooKeeperServerTest {
 
   private static void publish(LocalServer door, Path path, String content) throws Exception {
     Reply reply =
-        door.ledger
+        door.store
             .submit(
                 new Command.Transact(
                     List.of(),
@@ -130,7 +130,7 @@ class ZooKeeperServerTest {
       BlockingQueue<WatchedEvent> events = new LinkedBlockingQueue<>();
       client.addWatch("/history", events::add, AddWatchMode.PERSISTENT_RECURSIVE);
       publish(door, Path.of("/history/shop/a.yaml/1"), "release");
-      Node releases = door.ledger.local().tree().find(Path.of("/history"));
+      Node releases = door.store.local().tree().find(Path.of("/history"));
       assertNull(client.exists("/history", false));
 
       for (String path : List.of("/history", "/history/job", "/history/shop")) {
@@ -146,7 +146,7 @@ class ZooKeeperServerTest {
           client.create("/history", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
       assertTrue(numbered.matches("/history\\d{10}"), numbered);
       client.delete("/history/shop", -1);
-      assertSame(releases, door.ledger.local().tree().find(Path.of("/history")));
+      assertSame(releases, door.store.local().tree().find(Path.of("/history")));
     }
   }
 
@@ -202,15 +202,15 @@ class ZooKeeperServerTest {
   void whereNobodyWatchesNothingWaits() throws Exception {
     try (LocalServer door = new LocalServer()) {
       ZooKeeper client = door.connect();
-      assertEquals(0, door.ledger.parked());
+      assertEquals(0, door.store.parked());
       client.exists("/a", true);
-      assertEquals(1, door.ledger.parked());
+      assertEquals(1, door.store.parked());
       client.create("/a", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
       long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-      while (door.ledger.parked() > 0 && System.nanoTime() < end) {
+      while (door.store.parked() > 0 && System.nanoTime() < end) {
         Thread.onSpinWait();
       }
-      assertEquals(0, door.ledger.parked());
+      assertEquals(0, door.store.parked());
     }
   }
 
@@ -246,7 +246,7 @@ class ZooKeeperServerTest {
       ZooKeeper client = door.connect(event -> states.add(event.getState()));
       assertEquals(KeeperState.SyncConnected, states.poll(60, TimeUnit.SECONDS));
       Command end = new Command.CloseSessions(List.of(), List.of(client.getSessionId()));
-      assertTrue(door.ledger.submit(end).get(60, TimeUnit.SECONDS) instanceof Reply.Done);
+      assertTrue(door.store.submit(end).get(60, TimeUnit.SECONDS) instanceof Reply.Done);
       KeeperState state = states.poll(60, TimeUnit.SECONDS);
       while (state == KeeperState.Disconnected) {
         state = states.poll(60, TimeUnit.SECONDS);
@@ -344,7 +344,7 @@ class ZooKeeperServerTest {
     try (LocalServer door = new LocalServer()) {
       publish(door, ITEM, "ciphertext");
       Change mark = new Change.SetAttributes(ITEM, Change.attributes(Map.of("secret", "true")));
-      door.ledger.submit(new Command.Transact(List.of(), List.of(mark))).get(20, TimeUnit.SECONDS);
+      door.store.submit(new Command.Transact(List.of(), List.of(mark))).get(20, TimeUnit.SECONDS);
       ZooKeeper client = door.connect();
       String path = ITEM.toString();
       assertThrows(KeeperException.NoAuthException.class, () -> client.getData(path, false, null));

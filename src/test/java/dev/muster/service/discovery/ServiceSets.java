@@ -1,7 +1,7 @@
 package dev.muster.service.discovery;
 
-import dev.muster.core.State;
 import dev.muster.discovery.InstanceKey;
+import dev.muster.store.core.State;
 
 /** Gives tests a view of the catalog without a call. */
 public final class ServiceSets {

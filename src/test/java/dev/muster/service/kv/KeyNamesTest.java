@@ -2,7 +2,7 @@ package dev.muster.service.kv;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.core.Path;
+import dev.muster.store.core.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;

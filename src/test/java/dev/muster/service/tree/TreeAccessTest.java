@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.muster.access.Address;
 import dev.muster.access.Verb;
-import dev.muster.core.Path;
 import dev.muster.service.Permission;
+import dev.muster.store.core.Path;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

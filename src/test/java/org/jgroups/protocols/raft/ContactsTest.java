@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.raft.log.DurableLog;
-import dev.muster.raft.log.LogOptions;
+import dev.muster.store.raft.log.DurableLog;
+import dev.muster.store.raft.log.LogOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.raft.Halt;
+import dev.muster.store.raft.Halt;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package org.jgroups.protocols.raft;
 
-import dev.muster.raft.Halt;
-import dev.muster.raft.Journal;
-import dev.muster.raft.RaftListener;
-import dev.muster.raft.log.DurableLog;
-import dev.muster.raft.log.LogOptions;
-import dev.muster.raft.membership.Configuration;
+import dev.muster.store.raft.Halt;
+import dev.muster.store.raft.Journal;
+import dev.muster.store.raft.RaftListener;
+import dev.muster.store.raft.log.DurableLog;
+import dev.muster.store.raft.log.LogOptions;
+import dev.muster.store.raft.membership.Configuration;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.nio.file.Path;

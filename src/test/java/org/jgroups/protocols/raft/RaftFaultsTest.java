@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.raft.Halt;
-import dev.muster.raft.Journal;
-import dev.muster.raft.log.DurableLog;
-import dev.muster.raft.log.SnapshotSink;
+import dev.muster.store.raft.Halt;
+import dev.muster.store.raft.Journal;
+import dev.muster.store.raft.log.DurableLog;
+import dev.muster.store.raft.log.SnapshotSink;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.ledger.MembershipException;
-import dev.muster.ledger.MembershipException.Reason;
-import dev.muster.raft.membership.Configuration;
-import dev.muster.raft.membership.MembershipChange;
-import dev.muster.raft.membership.MembershipChange.Kind;
+import dev.muster.store.raft.membership.Configuration;
+import dev.muster.store.raft.membership.MembershipChange;
+import dev.muster.store.raft.membership.MembershipChange.Kind;
+import dev.muster.store.replicated.MembershipException;
+import dev.muster.store.replicated.MembershipException.Reason;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.raft.Halt;
-import dev.muster.raft.RaftStatus;
-import dev.muster.raft.membership.Configuration;
-import dev.muster.raft.membership.MembershipChange;
+import dev.muster.store.raft.Halt;
+import dev.muster.store.raft.RaftStatus;
+import dev.muster.store.raft.membership.Configuration;
+import dev.muster.store.raft.membership.MembershipChange;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -3,11 +3,11 @@ package org.jgroups.protocols.raft;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.raft.Journal;
-import dev.muster.raft.log.DurableLog;
-import dev.muster.raft.membership.Configuration;
-import dev.muster.raft.membership.MembershipChange;
-import dev.muster.raft.membership.MembershipChange.Kind;
+import dev.muster.store.raft.Journal;
+import dev.muster.store.raft.log.DurableLog;
+import dev.muster.store.raft.membership.Configuration;
+import dev.muster.store.raft.membership.MembershipChange;
+import dev.muster.store.raft.membership.MembershipChange.Kind;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

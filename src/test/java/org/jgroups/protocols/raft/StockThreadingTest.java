@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.raft.Await;
-import dev.muster.raft.log.DurableLog;
+import dev.muster.store.raft.Await;
+import dev.muster.store.raft.log.DurableLog;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;

@@ -2,10 +2,11 @@ package dev.muster.protocol.consul.agent;
 
 import static dev.muster.protocol.consul.agent.Fields.or;
 
-import dev.muster.core.Limits;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.LeaseReports;
-import dev.muster.discovery.check.CheckLimits;
+import dev.muster.discovery.health.check.CheckLimits;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulRoutes;
 import dev.muster.protocol.consul.GoBoolean;
@@ -13,15 +14,14 @@ import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.Errors;
-import dev.muster.service.ServiceException;
 import dev.muster.service.agent.CheckLabel;
 import dev.muster.service.agent.Extras;
 import dev.muster.service.agent.HealthCheck;
 import dev.muster.service.agent.ServiceEntry;
 import dev.muster.service.discovery.DrainService;
 import dev.muster.service.discovery.HostService;
+import dev.muster.store.core.Limits;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -167,7 +167,7 @@ class AgentWriteRoutes implements ConsulRoutes {
             entry -> {
               HealthCheck check = entry.check(id).orElseThrow();
               if (!check.type().equals("ttl")) {
-                throw new ServiceException(
+                throw new MusterException(
                     ErrorCode.BAD_REQUEST, "Check \"" + id + "\" is not a TTL check.");
               }
               // A report costs a linearizable read, so a routine heartbeat only renews the lease.

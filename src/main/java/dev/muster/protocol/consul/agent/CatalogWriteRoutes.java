@@ -2,7 +2,6 @@ package dev.muster.protocol.consul.agent;
 
 import static dev.muster.protocol.consul.agent.Fields.or;
 
-import dev.muster.core.Limits;
 import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulRoutes;
 import dev.muster.protocol.http.adapter.Exchange;
@@ -11,6 +10,7 @@ import dev.muster.service.Action;
 import dev.muster.service.agent.Extras;
 import dev.muster.service.agent.NodeRecords;
 import dev.muster.service.agent.NodeView;
+import dev.muster.store.core.Limits;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.LinkedHashMap;

@@ -5,14 +5,14 @@ import static dev.muster.protocol.consul.agent.Fields.or;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.discovery.Health;
-import dev.muster.discovery.check.CheckLimits;
-import dev.muster.discovery.check.CheckSpec;
-import dev.muster.discovery.check.CheckTerms;
-import dev.muster.discovery.check.StatusRanges;
-import dev.muster.discovery.check.TargetPort;
-import dev.muster.discovery.check.TlsTerms;
+import dev.muster.discovery.health.check.CheckLimits;
+import dev.muster.discovery.health.check.CheckSpec;
+import dev.muster.discovery.health.check.CheckTerms;
+import dev.muster.discovery.health.check.StatusRanges;
+import dev.muster.discovery.health.check.TargetPort;
+import dev.muster.discovery.health.check.TlsTerms;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Query;
-import dev.muster.service.ServiceException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -103,7 +103,7 @@ record CheckDefinition(
 
   void requireSupported() {
     if (Stream.of(http, tcp, grpc).filter(Fields::isSet).count() != (ttlMillis() == 0 ? 1 : 0)) {
-      throw ServiceException.invalidField(
+      throw MusterException.invalidField(
           "Check",
           "must have exactly one of TTL, HTTP, TCP and GRPC. Other types are not supported");
     }
@@ -117,7 +117,7 @@ record CheckDefinition(
   CheckSpec toSpec(String specId, String address, boolean extended) {
     Matcher target = TARGET.matcher(or(http, or(tcp, or(grpc, ""))));
     if (!target.matches()) {
-      throw ServiceException.invalidField(
+      throw MusterException.invalidField(
           "Check", "must target an http or https URL, a path, or host:port");
     }
     CheckTerms terms = terms(specId, port(target, address), extended);
@@ -148,7 +148,7 @@ record CheckDefinition(
     String host = or(target.group("ipv6"), or(target.group("host"), "")).toLowerCase(Locale.ROOT);
     if (target.group("port") == null && target.group("scheme") == null) {
       if (!host.isEmpty()) {
-        throw ServiceException.invalidField("Check", "needs a port after '" + host + "'");
+        throw MusterException.invalidField("Check", "needs a port after '" + host + "'");
       }
       return new TargetPort.First();
     }
@@ -161,7 +161,7 @@ record CheckDefinition(
   private CheckTerms terms(String specId, TargetPort port, boolean extended) {
     long intervalMillis = (Fields.millis("Interval", interval) + 999) / 1_000 * 1_000;
     if (intervalMillis == 0) {
-      throw ServiceException.invalidField("Interval", "is required in HTTP, TCP and GRPC checks");
+      throw MusterException.invalidField("Interval", "is required in HTTP, TCP and GRPC checks");
     }
     long requested = Fields.millis("Timeout", timeout);
     long timeoutMillis =

@@ -2,8 +2,8 @@ package dev.muster.protocol.consul.agent;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.discovery.Health;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.GoDuration;
-import dev.muster.service.ServiceException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,7 +25,7 @@ final class Fields {
 
   static String required(String field, @Nullable String value) {
     if (value == null || value.isEmpty()) {
-      throw ServiceException.invalidField(field, "is required");
+      throw MusterException.invalidField(field, "is required");
     }
     return value;
   }
@@ -54,7 +54,7 @@ final class Fields {
   static Health status(String value) {
     Health health = Health.find(value);
     if (health == null) {
-      throw ServiceException.invalidField("Status", "must be passing, warning or critical");
+      throw MusterException.invalidField("Status", "must be passing, warning or critical");
     }
     return health;
   }

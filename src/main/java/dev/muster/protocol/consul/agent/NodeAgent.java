@@ -1,6 +1,5 @@
 package dev.muster.protocol.consul.agent;
 
-import dev.muster.core.Limits;
 import dev.muster.discovery.AgentOptions;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ForeignNames;
@@ -10,11 +9,11 @@ import dev.muster.discovery.LeaseReports;
 import dev.muster.discovery.Presence;
 import dev.muster.discovery.Registration;
 import dev.muster.discovery.Safeguards;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.ConsulConfig;
 import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.agent.Extras;
 import dev.muster.service.agent.InstanceIds;
@@ -25,6 +24,7 @@ import dev.muster.service.discovery.AgentService;
 import dev.muster.service.discovery.NamespaceView;
 import dev.muster.service.kv.KvSessionService;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.Limits;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
@@ -75,8 +75,8 @@ final class NodeAgent {
     return exchange.call().caller().address();
   }
 
-  static ServiceException unknown(String kind, String id, String node) {
-    return new ServiceException(
+  static MusterException unknown(String kind, String id, String node) {
+    return new MusterException(
         ErrorCode.UNKNOWN_INSTANCE, "Unknown " + kind + " ID \"" + id + "\" on node " + node + ".");
   }
 
@@ -316,7 +316,7 @@ final class NodeAgent {
   private Uni<Void> putRecord(
       NodeView view, String id, String address, Consumer<RegistrationEditor> edit) {
     if (!view.extended()) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.BAD_REQUEST,
           "Node checks and nodes without services need all members of the cluster to be upgraded.");
     }

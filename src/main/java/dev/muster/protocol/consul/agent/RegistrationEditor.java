@@ -10,8 +10,8 @@ import dev.muster.discovery.Instance;
 import dev.muster.discovery.InstanceStatus;
 import dev.muster.discovery.Presence;
 import dev.muster.discovery.Registration;
-import dev.muster.discovery.check.CheckSpec;
-import dev.muster.service.ServiceException;
+import dev.muster.discovery.health.check.CheckSpec;
+import dev.muster.error.MusterException;
 import dev.muster.service.agent.CheckLabel;
 import dev.muster.service.agent.Extras;
 import dev.muster.service.agent.InstanceIds;
@@ -146,7 +146,7 @@ final class RegistrationEditor {
 
   private void lease(CheckDefinition check) {
     if (isLeased()) {
-      throw ServiceException.invalidField(
+      throw MusterException.invalidField(
           "TTL", "is supported in only one check of a service until all members are upgraded");
     }
     long graceMillis =
@@ -191,7 +191,7 @@ final class RegistrationEditor {
 
   Registration build() {
     if (isLeased() && labels.values().stream().anyMatch(label -> label.component().isEmpty())) {
-      throw ServiceException.invalidField(
+      throw MusterException.invalidField(
           "TTL", "cannot be combined with checks registered through the catalog");
     }
     Health reported =

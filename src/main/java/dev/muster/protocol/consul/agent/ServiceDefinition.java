@@ -6,8 +6,8 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import dev.muster.discovery.AgentOptions;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.Instance;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.agent.Extras;
 import dev.muster.service.agent.InstanceIds;
 import java.nio.charset.StandardCharsets;
@@ -58,22 +58,22 @@ record ServiceDefinition(
   Instance toInstance(String node, String nodeAddress) {
     if (!or(kind, "typical").equals("typical")
         || (connect != null && connect.sidecarService != null)) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.BAD_REQUEST, "Service mesh proxies and gateways are not supported.");
     }
     if (serviceName().equals(AgentOptions.NODES_SERVICE)) {
-      throw ServiceException.invalidField("Name", "is reserved");
+      throw MusterException.invalidField("Name", "is reserved");
     }
     SortedMap<String, String> userMeta = Fields.map(meta);
     if (userMeta.keySet().stream().anyMatch(key -> key.startsWith(Extras.PREFIX))) {
-      throw ServiceException.invalidField(
+      throw MusterException.invalidField(
           "Meta", "must not have keys that start with '" + Extras.PREFIX + "'");
     }
     // The Go client sends zero weights to the catalog when none are set.
     Weights effective =
         weights == null || weights.equals(new Weights(0, 0)) ? new Weights(1, 1) : weights;
     if (effective.passing < 1 || effective.warning < 0) {
-      throw ServiceException.invalidField(
+      throw MusterException.invalidField(
           "Weights", "needs Passing of at least 1 and Warning of at least 0");
     }
     SortedSet<String> plainTags =

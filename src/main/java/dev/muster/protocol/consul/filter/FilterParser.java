@@ -1,10 +1,10 @@
 package dev.muster.protocol.consul.filter;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.error.MusterException;
 import dev.muster.format.FormatException;
 import dev.muster.format.schema.Patterns;
 import dev.muster.protocol.consul.ConsulJson;
-import dev.muster.service.ServiceException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ public final class FilterParser {
 
   /**
    * Returns a test of response objects. An empty expression accepts all. The test fails with a
-   * {@link ServiceException} if a selector does not fit the object.
+   * {@link MusterException} if a selector does not fit the object.
    */
   public static Predicate<JsonNode> parse(String expression) {
     if (expression.length() > CHARS_MAX) {
@@ -59,8 +59,8 @@ public final class FilterParser {
     return filter;
   }
 
-  static ServiceException invalid(String reason) {
-    return ServiceException.invalidParameter("filter", "is invalid: " + reason);
+  static MusterException invalid(String reason) {
+    return MusterException.invalidParameter("filter", "is invalid: " + reason);
   }
 
   private Predicate<JsonNode> or(int depth) {
@@ -161,7 +161,7 @@ public final class FilterParser {
     if (token.length() > 1 && token.startsWith("\"")) {
       try {
         return ConsulJson.decode(tokens.pop().getBytes(StandardCharsets.UTF_8), String.class);
-      } catch (ServiceException malformed) {
+      } catch (MusterException malformed) {
         throw invalid(token + " has an invalid escape sequence");
       }
     }
@@ -182,7 +182,7 @@ public final class FilterParser {
     }
   }
 
-  private ServiceException expected(String what) {
+  private MusterException expected(String what) {
     return invalid(
         "expected " + what + " at " + (tokens.isEmpty() ? "the end" : "'" + tokens.peek() + "'"));
   }

@@ -1,7 +1,8 @@
 package dev.muster.protocol.consul.kv;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.core.Bytes;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.format.FormatException;
 import dev.muster.format.schema.Patterns;
 import dev.muster.protocol.consul.ConsulJson;
@@ -13,8 +14,6 @@ import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.agent.ServiceEntry;
 import dev.muster.service.cluster.ReplicaStatus;
@@ -24,6 +23,7 @@ import dev.muster.service.kv.EventService.Message;
 import dev.muster.service.kv.EventService.UserEvent;
 import dev.muster.service.kv.KvLimits;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.Bytes;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -52,13 +52,13 @@ class EventRoutes implements ConsulRoutes {
   private Uni<HttpResult> fire(Exchange exchange) {
     String name = exchange.path("name");
     if (name.isEmpty()) {
-      throw new ServiceException(ErrorCode.INVALID_NAME, "Missing name");
+      throw new MusterException(ErrorCode.INVALID_NAME, "Missing name");
     }
     String node = pattern(exchange, "node");
     String service = pattern(exchange, "service");
     String tag = pattern(exchange, "tag");
     if (service.isEmpty() && !tag.isEmpty()) {
-      throw ServiceException.invalidParameter("tag", "requires 'service'");
+      throw MusterException.invalidParameter("tag", "requires 'service'");
     }
     return exchange
         .body(KvLimits.EVENT_BYTES_MAX)
@@ -73,7 +73,7 @@ class EventRoutes implements ConsulRoutes {
       Patterns.compile(pattern);
       return pattern;
     } catch (FormatException malformed) {
-      throw ServiceException.invalidParameter(parameter, "is invalid: " + malformed.getMessage());
+      throw MusterException.invalidParameter(parameter, "is invalid: " + malformed.getMessage());
     }
   }
 

@@ -1,9 +1,9 @@
 package dev.muster.protocol.consul.kv;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.core.Bytes;
 import dev.muster.protocol.consul.catalog.Documents;
 import dev.muster.service.kv.KvEntry;
+import dev.muster.store.core.Bytes;
 import java.math.BigInteger;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,7 @@
 package dev.muster.protocol.consul.kv;
 
-import dev.muster.core.Bytes;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.ConsulAdapter;
 import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulQuery;
@@ -10,14 +11,13 @@ import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import dev.muster.service.cluster.ReplicaStatus;
 import dev.muster.service.kv.KvEntry;
 import dev.muster.service.kv.KvOperation;
 import dev.muster.service.kv.KvOperation.Kind;
 import dev.muster.service.kv.KvService;
+import dev.muster.store.core.Bytes;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.Arrays;
@@ -141,7 +141,7 @@ class KvRoutes implements ConsulRoutes {
   private static String requireKey(Exchange exchange) {
     String key = exchange.path("key");
     if (key.isEmpty()) {
-      throw new ServiceException(ErrorCode.INVALID_NAME, "Missing key name");
+      throw new MusterException(ErrorCode.INVALID_NAME, "Missing key name");
     }
     return key;
   }
@@ -150,7 +150,7 @@ class KvRoutes implements ConsulRoutes {
   private static String oneOf(Exchange exchange, String... names) {
     List<String> present = Arrays.stream(names).filter(exchange::has).toList();
     if (present.size() > 1) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.INVALID_PARAMETER, "Conflicting flags: " + String.join(", ", present));
     }
     return present.isEmpty() ? "" : present.get(0);

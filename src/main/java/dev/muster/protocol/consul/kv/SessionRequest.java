@@ -2,8 +2,8 @@ package dev.muster.protocol.consul.kv;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.muster.discovery.InstanceKey;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.GoDuration;
-import dev.muster.service.ServiceException;
 import dev.muster.service.agent.HealthCheck;
 import dev.muster.service.kv.KvSession;
 import java.time.Duration;
@@ -61,7 +61,7 @@ record SessionRequest(
         switch (Objects.requireNonNullElse(behavior, "")) {
           case "", "release" -> false;
           case "delete" -> true;
-          default -> throw ServiceException.invalidField("Behavior", "must be release or delete");
+          default -> throw MusterException.invalidField("Behavior", "must be release or delete");
         },
         Objects.requireNonNullElse(ttl, ""),
         serf ? List.of(SERF_HEALTH) : List.of(),
@@ -90,7 +90,7 @@ record SessionRequest(
     }
     long number = lockDelay.asLong();
     if (!lockDelay.canConvertToLong() || number < 0) {
-      throw ServiceException.invalidField("LockDelay", "must be a duration, such as 15s");
+      throw MusterException.invalidField("LockDelay", "must be a duration, such as 15s");
     }
     return number < LOCK_DELAY_NANOS_MIN ? Duration.ofSeconds(number) : Duration.ofNanos(number);
   }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.muster.discovery.AgentOptions;
 import dev.muster.discovery.InstanceKey;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulQuery;
 import dev.muster.protocol.consul.ConsulRoutes;
@@ -14,8 +16,6 @@ import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.agent.NodeView;
 import dev.muster.service.cluster.ReplicaStatus;
@@ -93,7 +93,7 @@ class SessionRoutes implements ConsulRoutes {
     for (String check : checks) {
       node.ownerOf(check).ifPresent(owner -> owners.put(check, owner.key()));
       if (!owners.containsKey(check) && !check.equals(SessionRequest.SERF_HEALTH)) {
-        throw new ServiceException(
+        throw new MusterException(
             ErrorCode.INVALID_FIELD, "Missing check '" + check + "' registration");
       }
     }

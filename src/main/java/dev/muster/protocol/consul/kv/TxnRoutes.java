@@ -2,7 +2,7 @@ package dev.muster.protocol.consul.kv;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.muster.core.Bytes;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.ConsulJson;
 import dev.muster.protocol.consul.ConsulQuery;
 import dev.muster.protocol.consul.ConsulRoutes;
@@ -12,13 +12,13 @@ import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.kv.KvEntry;
 import dev.muster.service.kv.KvOperation;
 import dev.muster.service.kv.KvOperation.Kind;
 import dev.muster.service.kv.KvService;
+import dev.muster.store.core.Bytes;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.math.BigInteger;
@@ -75,17 +75,17 @@ class TxnRoutes implements ConsulRoutes {
   private static KvOperation parse(@Nullable TxnOperation operation) {
     KvFields fields = operation == null ? null : operation.kv();
     if (fields == null) {
-      throw ServiceException.invalidField(
+      throw MusterException.invalidField(
           "KV", "is required: transactions cannot change nodes, services or checks");
     }
     Kind kind = VERBS.get(Objects.requireNonNullElse(fields.verb(), ""));
     if (kind == null) {
-      throw ServiceException.invalidField(
+      throw MusterException.invalidField(
           "Verb", "must be one of " + String.join(", ", new TreeSet<>(VERBS.keySet())));
     }
     String key = Objects.requireNonNullElse(fields.key(), "");
     if (key.isEmpty() && !kind.isTree()) {
-      throw ServiceException.invalidField("Key", "is required");
+      throw MusterException.invalidField("Key", "is required");
     }
     return new KvOperation(
         kind,
@@ -100,13 +100,13 @@ class TxnRoutes implements ConsulRoutes {
     try {
       return Bytes.wrap(Base64.getDecoder().decode(base64.replace("\r", "").replace("\n", "")));
     } catch (IllegalArgumentException malformed) {
-      throw ServiceException.invalidField("Value", "must be Base64");
+      throw MusterException.invalidField("Value", "must be Base64");
     }
   }
 
   private static long unsigned(String field, @Nullable BigInteger number) {
     if (number != null && (number.signum() < 0 || number.bitLength() > Long.SIZE)) {
-      throw ServiceException.invalidField(field, "must be an unsigned 64-bit integer");
+      throw MusterException.invalidField(field, "must be an unsigned 64-bit integer");
     }
     return number == null ? 0 : number.longValue();
   }

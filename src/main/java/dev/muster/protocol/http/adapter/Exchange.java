@@ -1,5 +1,7 @@
 package dev.muster.protocol.http.adapter;
 
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.HttpCalls;
 import dev.muster.protocol.http.HttpResult;
@@ -7,11 +9,9 @@ import dev.muster.protocol.http.Query;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Caller;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.NamespaceChecks;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
-import dev.muster.subscriber.ClientIdentity;
+import dev.muster.subscription.ClientIdentity;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
@@ -86,7 +86,7 @@ public final class Exchange {
   public String required(String name) {
     String value = parameter(name, "");
     if (value.isEmpty()) {
-      throw ServiceException.invalidParameter(name, "is required");
+      throw MusterException.invalidParameter(name, "is required");
     }
     return value;
   }
@@ -97,7 +97,7 @@ public final class Exchange {
     try {
       return value.isEmpty() ? otherwise : Long.parseLong(value);
     } catch (NumberFormatException malformed) {
-      throw ServiceException.invalidParameter(name, "must be an integer");
+      throw MusterException.invalidParameter(name, "must be an integer");
     }
   }
 
@@ -154,7 +154,7 @@ public final class Exchange {
   private void addParameters(String encoded) {
     String[] pairs = encoded.split("&", PARAMETERS_MAX + 1);
     if (pairs.length > PARAMETERS_MAX) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.INVALID_PARAMETER,
           "A request can have at most " + PARAMETERS_MAX + " parameters.");
     }

@@ -2,7 +2,8 @@ package dev.muster.protocol.http.adapter;
 
 import dev.muster.access.Address;
 import dev.muster.access.Identity;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Authenticator;
 import dev.muster.protocol.http.ClientHeaders;
 import dev.muster.protocol.http.HttpProtocol;
@@ -10,10 +11,9 @@ import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.HttpResultWriter;
 import dev.muster.protocol.http.RequestGate;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.Errors;
-import dev.muster.service.ServiceException;
 import dev.muster.service.namespace.DefaultNamespaces;
+import dev.muster.store.namespace.NamespaceNodes;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.Cancellable;
@@ -66,7 +66,7 @@ public abstract class HttpAdapter implements HttpProtocol {
   }
 
   /** Encodes an error in the protocol's format. The error's headers are added afterwards. */
-  protected abstract HttpResult encode(RoutingContext context, ServiceException error);
+  protected abstract HttpResult encode(RoutingContext context, MusterException error);
 
   /** Returns the token in the protocol's own header or parameter, or an empty string. */
   protected String token(Exchange exchange) {
@@ -94,7 +94,7 @@ public abstract class HttpAdapter implements HttpProtocol {
   @Override
   public final Uni<Supplier<Identity>> credentials(RoutingContext context) {
     if (!config.enabled()) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.NOT_FOUND, "This protocol is disabled by muster." + name + ".enabled=false.");
     }
     String path = context.request().path();
@@ -151,7 +151,7 @@ public abstract class HttpAdapter implements HttpProtocol {
 
   /** Encodes the error, and audits it if no service saw the request. */
   @Override
-  public final HttpResult reject(RoutingContext context, ServiceException error) {
+  public final HttpResult reject(RoutingContext context, MusterException error) {
     Exchange exchange = context.get(EXCHANGE);
     if (exchange != null && exchange.call().operation() == null) {
       Call call = exchange.call().about(new Address(List.of(name)));
@@ -178,7 +178,7 @@ public abstract class HttpAdapter implements HttpProtocol {
       String pair = new String(Base64.getDecoder().decode(encoded.trim()), StandardCharsets.UTF_8);
       return pair.substring(pair.indexOf(':') + 1);
     } catch (IllegalArgumentException malformed) {
-      throw new ServiceException(ErrorCode.INVALID_TOKEN, "Basic credentials must be Base64.");
+      throw new MusterException(ErrorCode.INVALID_TOKEN, "Basic credentials must be Base64.");
     }
   }
 }

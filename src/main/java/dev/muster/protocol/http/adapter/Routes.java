@@ -1,9 +1,9 @@
 package dev.muster.protocol.http.adapter;
 
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.service.Action;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpMethod;
 import java.util.ArrayList;
@@ -104,12 +104,12 @@ public final class Routes {
     }
     throw allowed.isEmpty()
         ? unsupported()
-        : new ServiceException(
+        : new MusterException(
                 ErrorCode.METHOD_NOT_ALLOWED, "This endpoint does not support the request method.")
             .header("Allow", String.join(", ", allowed));
   }
 
-  static ServiceException unsupported() {
-    return new ServiceException(ErrorCode.NOT_FOUND, "Muster does not implement this endpoint.");
+  static MusterException unsupported() {
+    return new MusterException(ErrorCode.NOT_FOUND, "Muster does not implement this endpoint.");
   }
 }

@@ -1,7 +1,7 @@
 package dev.muster.protocol.http.adapter;
 
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.service.ServiceException;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Instant;
@@ -12,7 +12,7 @@ import java.util.Map;
 public final class SpringBootErrors {
   private SpringBootErrors() {}
 
-  public static HttpResult encode(RoutingContext context, ServiceException error) {
+  public static HttpResult encode(RoutingContext context, MusterException error) {
     Map<String, Object> body = new LinkedHashMap<>();
     body.put("timestamp", Instant.now().toString());
     body.put("status", error.status());

@@ -1,11 +1,13 @@
 package dev.muster.protocol.rest.access;
 
+import static dev.muster.error.MusterException.invalidParameter;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
-import static dev.muster.service.ServiceException.invalidParameter;
 
 import dev.muster.access.Address;
 import dev.muster.access.Verb;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Cookies;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.SingleSignOn;
@@ -13,8 +15,6 @@ import dev.muster.protocol.rest.binding.AnyQuery;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.service.Action;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.access.AccessService;
 import dev.muster.service.access.AccessService.AccessDecision;
@@ -114,7 +114,7 @@ public class AccessResource {
       return withCookies(signIns.withToken(call(), body.token.trim()));
     }
     if (body.name == null || body.password == null) {
-      throw new ServiceException(
+      throw new MusterException(
               ErrorCode.MISSING_FIELD, "Send either 'token', or 'name' and 'password'.")
           .with("field", body.name == null ? "token" : "password");
     }

@@ -1,14 +1,16 @@
 package dev.muster.protocol.rest.access;
 
+import static dev.muster.error.MusterException.invalidField;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
-import static dev.muster.service.ServiceException.invalidField;
 
 import dev.muster.access.Address;
 import dev.muster.access.Grant;
 import dev.muster.access.Holder;
 import dev.muster.access.Role;
 import dev.muster.access.Verb;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.Performs;
@@ -16,8 +18,6 @@ import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
 import dev.muster.service.Deleted;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.access.RoleService;
 import dev.muster.service.access.RoleService.RoleInfo;
@@ -115,8 +115,7 @@ public class RolesResource {
   /** Validates the {@code roles} field of a token or user. */
   static List<String> roleNames(List<@Nullable String> names) {
     if (names.contains(null)) {
-      throw new ServiceException(
-              ErrorCode.MISSING_FIELD, "The field 'roles' must not contain null.")
+      throw new MusterException(ErrorCode.MISSING_FIELD, "The field 'roles' must not contain null.")
           .with("field", "roles");
     }
     return List.copyOf(names);

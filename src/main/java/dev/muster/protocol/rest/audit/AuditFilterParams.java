@@ -6,9 +6,9 @@ import dev.muster.access.Identity;
 import dev.muster.audit.AuditLimits;
 import dev.muster.audit.Filter;
 import dev.muster.audit.Outcome;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Query;
 import dev.muster.protocol.rest.binding.RequestBinder;
-import dev.muster.service.ServiceException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -81,7 +81,7 @@ public record AuditFilterParams(
       return;
     }
     if (value.length() > AuditLimits.TEXT_CHARS_MAX) {
-      throw ServiceException.invalidParameter(
+      throw MusterException.invalidParameter(
           name, "must be at most " + AuditLimits.TEXT_CHARS_MAX + " characters");
     }
     fields.put(name, value);
@@ -89,7 +89,7 @@ public record AuditFilterParams(
 
   private static @Nullable String oneOf(List<String> allowed, String name, @Nullable String value) {
     if (value != null && !value.isEmpty() && !allowed.contains(value)) {
-      throw ServiceException.invalidParameter(name, "must be one of " + allowed);
+      throw MusterException.invalidParameter(name, "must be one of " + allowed);
     }
     return value;
   }

@@ -1,9 +1,9 @@
 package dev.muster.protocol.rest.binding;
 
-import dev.muster.ledger.Precondition;
 import dev.muster.protocol.http.EntityTag;
 import dev.muster.protocol.http.HttpCalls;
 import dev.muster.service.Call;
+import dev.muster.store.replicated.Precondition;
 import io.vertx.ext.web.RoutingContext;
 import org.jboss.resteasy.reactive.server.core.CurrentRequestManager;
 import org.jboss.resteasy.reactive.server.vertx.VertxResteasyReactiveRequestContext;

@@ -1,14 +1,13 @@
 package dev.muster.protocol.rest.binding;
 
-import dev.muster.coordination.CoordinationException;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.sync.Fence;
 import dev.muster.coordination.sync.Kind;
 import dev.muster.coordination.sync.SyncKey;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Numbers;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
+import dev.muster.store.namespace.NamespaceNodes;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,20 +61,20 @@ final class FenceHeader {
     }
     try {
       return new Fence(new SyncKey(of, kind, parts[parts.length - 1]), token);
-    } catch (CoordinationException noName) {
+    } catch (MusterException noName) {
       throw invalid(String.valueOf(noName.getMessage()));
     }
   }
 
-  private static ServiceException invalid(String what) {
-    return new ServiceException(
+  private static MusterException invalid(String what) {
+    return new MusterException(
             ErrorCode.INVALID_FENCE, "The " + HEADER + " header is invalid. " + what)
         .with("header", HEADER);
   }
 
   /** Returns the error for an endpoint that would ignore the header. */
-  static ServiceException unsupported() {
-    return new ServiceException(
+  static MusterException unsupported() {
+    return new MusterException(
             ErrorCode.FENCE_NOT_SUPPORTED,
             "This request does not support the "
                 + HEADER

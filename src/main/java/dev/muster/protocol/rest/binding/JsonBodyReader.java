@@ -1,9 +1,9 @@
 package dev.muster.protocol.rest.binding;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Bodies;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.ws.rs.Consumes;
@@ -85,7 +85,7 @@ public class JsonBodyReader implements ServerMessageBodyReader<Record> {
           throw new LinkageError(field, e);
         }
         if (member == null && component.required) {
-          throw new ServiceException(
+          throw new MusterException(
                   ErrorCode.MISSING_FIELD, "The field '" + field + "' is required.")
               .with("field", field);
         }

@@ -1,7 +1,7 @@
 package dev.muster.protocol.rest.binding;
 
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Query;
-import dev.muster.service.ServiceException;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.lang.invoke.MethodType;
@@ -39,8 +39,7 @@ record QueryParameter(Class<?> type, long min, long max, List<String> allowed) {
     }
     String value = query.text(name, "");
     if (!allowed.isEmpty() && !allowed.contains(value)) {
-      throw ServiceException.invalidParameter(
-          name, "must be one of: " + String.join(", ", allowed));
+      throw MusterException.invalidParameter(name, "must be one of: " + String.join(", ", allowed));
     }
     return value.isEmpty() ? EmptyStrings.MARKER : value;
   }

@@ -2,10 +2,10 @@ package dev.muster.protocol.rest.binding;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.Query;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.jboss.resteasy.reactive.RestQuery;
@@ -26,7 +26,7 @@ public record StreamParams(
     if (requested) {
       Query.of(context(), Query.names(Set.of(Query.CONSISTENCY, Query.FROM), Set.of(supported)));
     } else if (from != null) {
-      throw new ServiceException(
+      throw new MusterException(
               ErrorCode.UNKNOWN_PARAMETER,
               "The parameter 'from' requires `Accept: text/event-stream`.")
           .with("parameter", Query.FROM);

@@ -4,14 +4,13 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.access.ClusterSettings;
-import dev.muster.core.Limits;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.service.Action;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.cluster.ClusterService;
 import dev.muster.service.cluster.ClusterService.ClusterDigest;
@@ -21,6 +20,7 @@ import dev.muster.service.cluster.ClusterService.ClusterStatus;
 import dev.muster.service.cluster.ClusterSettingsService;
 import dev.muster.service.cluster.ClusterSettingsService.ClusterSettingsInfo;
 import dev.muster.service.cluster.ClusterSettingsService.RequestsPerSecond;
+import dev.muster.store.core.Limits;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
@@ -55,7 +55,7 @@ public class ClusterResource {
       @Nullable RequestsPerSecond requestsPerSecond) {
     ClusterSettings.Wish toUpdate() {
       if (dataBudgetBytes == null && requestsPerSecond == null) {
-        throw new ServiceException(
+        throw new MusterException(
                 ErrorCode.MISSING_FIELD, "Send 'dataBudgetBytes', 'requestsPerSecond', or both.")
             .with("field", "dataBudgetBytes");
       }

@@ -2,12 +2,12 @@ package dev.muster.protocol.rest.cluster;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
-import dev.muster.ledger.ClusterMembership.Role;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.service.Action;
 import dev.muster.service.Versioned;
 import dev.muster.service.cluster.MembershipService;
 import dev.muster.service.cluster.MembershipService.ChangedMember;
+import dev.muster.store.replicated.ClusterMembership.Role;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.POST;

@@ -2,6 +2,7 @@ package dev.muster.protocol.rest.config;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.CachingRenderer;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
@@ -10,7 +11,6 @@ import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.binding.StreamParams;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import dev.muster.service.config.ConfigStreamService.StreamOptions;
 import dev.muster.service.config.Tracking;
 import io.vertx.core.http.HttpMethod;
@@ -31,7 +31,7 @@ public final class ConfigHttp {
   /** Validates the length of a search parameter. */
   public static @Nullable String searchText(String parameter, @Nullable String text) {
     if (text != null && (text.isEmpty() || text.length() > RequestLimits.SEARCH_CHARS_MAX)) {
-      throw ServiceException.invalidParameter(
+      throw MusterException.invalidParameter(
           parameter, "must be 1 to " + RequestLimits.SEARCH_CHARS_MAX + " characters");
     }
     return text;

@@ -5,9 +5,8 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.config.item.MetadataChange;
-import dev.muster.core.Bytes;
-import dev.muster.core.Limits;
-import dev.muster.ledger.Precondition;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.ClientHeaders;
 import dev.muster.protocol.http.EntityTag;
@@ -28,8 +27,6 @@ import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Deleted;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ConfigService;
 import dev.muster.service.config.ConfigStreamService;
@@ -38,6 +35,9 @@ import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWritten;
 import dev.muster.service.config.PublishService;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Limits;
+import dev.muster.store.replicated.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -146,7 +146,7 @@ public class ConfigItemResource {
           .map(HttpResult::events);
     }
     if (content != null) {
-      throw new ServiceException(
+      throw new MusterException(
               ErrorCode.UNKNOWN_PARAMETER,
               "The parameter 'content' requires `Accept: text/event-stream`.")
           .with("parameter", "content");
@@ -157,7 +157,7 @@ public class ConfigItemResource {
           .map(result -> HttpResult.from(result, ConfigItemResource::withContent));
     }
     if (release != null && at != null) {
-      throw ServiceException.invalidParameter("at", "cannot be combined with 'release'");
+      throw MusterException.invalidParameter("at", "cannot be combined with 'release'");
     }
     // A release never changes, so the client's ETag neither delays the read nor starts a long poll.
     ReadOptions read = new ReadParams(poll.consistency()).options();

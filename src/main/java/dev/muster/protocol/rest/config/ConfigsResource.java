@@ -2,8 +2,8 @@ package dev.muster.protocol.rest.config;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
-import dev.muster.config.InvalidMetadataException;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.CachingRenderer;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.ResponseCache;
@@ -14,7 +14,6 @@ import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.protocol.rest.binding.StreamParams;
 import dev.muster.protocol.rest.openapi.Events;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import dev.muster.service.config.ConfigService;
 import dev.muster.service.config.ConfigStreamService;
 import dev.muster.service.config.ItemFilter;
@@ -113,8 +112,8 @@ public class ConfigsResource {
       String[] parts = label.split("=", 2);
       try {
         labels.put(ItemMetadata.checkLabelName(parts[0]), parts.length == 1 ? null : parts[1]);
-      } catch (InvalidMetadataException e) {
-        throw ServiceException.invalidParameter(
+      } catch (MusterException e) {
+        throw MusterException.invalidParameter(
             "label", "must be a list of labels, for example zone=eu,team: " + e.getMessage());
       }
     }

@@ -3,14 +3,14 @@ package dev.muster.protocol.rest.config;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 
 import dev.muster.config.item.Content;
-import dev.muster.core.Bytes;
-import dev.muster.core.Limits;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.MediaTypes;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.config.ItemKey;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Limits;
 import io.smallrye.mutiny.Uni;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -40,7 +40,7 @@ public final class ItemChanges {
    * Converts the changes in order.
    *
    * @param itemOf returns the item that a change names
-   * @throws ServiceException if an item name is missing or repeated
+   * @throws MusterException if an item name is missing or repeated
    */
   public static <C, T> List<T> read(
       List<@Nullable C> changes, Function<C, @Nullable String> itemOf, Reader<C, T> reader) {
@@ -51,13 +51,11 @@ public final class ItemChanges {
       String item = change == null ? null : itemOf.apply(change);
       String field = FIELD + "[" + i + "]";
       if (change == null || item == null) {
-        throw new ServiceException(
-                ErrorCode.MISSING_FIELD, "Each change requires the field 'item'.")
+        throw new MusterException(ErrorCode.MISSING_FIELD, "Each change requires the field 'item'.")
             .with("field", field + ".item");
       }
       if (!items.add(item)) {
-        throw ServiceException.invalidField(
-            field + ".item", "names an item that is already listed");
+        throw MusterException.invalidField(field + ".item", "names an item that is already listed");
       }
       read.add(reader.read(change, item, field));
     }

@@ -5,14 +5,14 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.service.Action;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ConfigService;
 import dev.muster.service.config.ItemWritten;
@@ -54,7 +54,7 @@ public class MetadataResource {
         labels.forEach(
             (name, value) -> {
               if (value == null) {
-                throw new ServiceException(
+                throw new MusterException(
                         ErrorCode.INVALID_FIELD,
                         "The field 'labels." + name + "' must be a string.")
                     .with("field", "labels." + name);

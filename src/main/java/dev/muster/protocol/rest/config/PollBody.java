@@ -1,12 +1,12 @@
 package dev.muster.protocol.rest.config;
 
 import dev.muster.config.delivery.Watchlist;
-import dev.muster.core.Limits;
-import dev.muster.core.Path;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.binding.JsonBodyReader;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.config.ItemKey;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Path;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,7 +33,7 @@ public record PollBody(
   SortedMap<Path, Long> known() {
     JsonBodyReader.requireFields(this, "");
     if (items.isEmpty()) {
-      throw new ServiceException(
+      throw new MusterException(
               ErrorCode.MISSING_FIELD, "The field 'items' must list at least one item to poll.")
           .with("field", "items");
     }
@@ -43,11 +43,11 @@ public record PollBody(
       String field = "items[" + i + "]";
       PolledItem item = items.get(i);
       if (item == null) {
-        throw ServiceException.invalidField(field, "must be an object");
+        throw MusterException.invalidField(field, "must be an object");
       }
       if (known.put(key(field, item).path(), requireRevision(field + ".revision", item.revision))
           != null) {
-        throw ServiceException.invalidField(
+        throw MusterException.invalidField(
             field, "repeats item '" + item.name + "' of namespace '" + item.namespace + "'");
       }
     }
@@ -57,14 +57,14 @@ public record PollBody(
   private static ItemKey key(String field, PolledItem item) {
     try {
       return new ItemKey(item.namespace, item.name);
-    } catch (ServiceException invalid) {
+    } catch (MusterException invalid) {
       throw invalid.with("field", field + ".namespace");
     }
   }
 
   private static long requireRevision(String field, @Nullable Long revision) {
     if (revision != null && revision < 0) {
-      throw ServiceException.invalidField(field, "must be a revision (a non-negative integer)");
+      throw MusterException.invalidField(field, "must be a revision (a non-negative integer)");
     }
     return revision == null ? 0 : revision;
   }

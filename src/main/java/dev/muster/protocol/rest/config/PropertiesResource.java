@@ -5,9 +5,10 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.config.ConfigLimits;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.format.Encoding;
 import dev.muster.format.FormatException;
-import dev.muster.ledger.Precondition;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.MediaTypes;
 import dev.muster.protocol.rest.binding.Accepts;
@@ -18,13 +19,12 @@ import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ConfigService;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWritten;
 import dev.muster.service.config.PublishService;
+import dev.muster.store.replicated.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
@@ -61,7 +61,7 @@ public class PropertiesResource {
           @Nullable String key) {
     String name() {
       if (key == null || key.isEmpty() || key.length() > ConfigLimits.PROPERTY_KEY_CHARS_MAX) {
-        throw ServiceException.invalidParameter(
+        throw MusterException.invalidParameter(
             "key",
             "must be a dotted property key of 1 to "
                 + ConfigLimits.PROPERTY_KEY_CHARS_MAX
@@ -138,7 +138,7 @@ public class PropertiesResource {
     try {
       return Encoding.decode(body, Encoding.charset(type, body));
     } catch (FormatException e) {
-      throw new ServiceException(ErrorCode.INVALID_CONTENT, "Invalid value. " + e.getMessage());
+      throw new MusterException(ErrorCode.INVALID_CONTENT, "Invalid value. " + e.getMessage());
     }
   }
 }

@@ -6,8 +6,6 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.schema.Schemas;
-import dev.muster.core.Bytes;
-import dev.muster.ledger.Precondition;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
@@ -27,6 +25,8 @@ import dev.muster.service.config.schema.SchemaService;
 import dev.muster.service.config.schema.SchemaService.SchemaDocument;
 import dev.muster.service.config.schema.SchemaService.SchemaPage;
 import dev.muster.service.config.schema.SchemaService.SchemaWritten;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.replicated.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;

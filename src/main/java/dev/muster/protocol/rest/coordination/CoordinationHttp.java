@@ -7,13 +7,13 @@ import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.sync.Claim;
 import dev.muster.coordination.sync.Standing;
 import dev.muster.coordination.sync.SyncKey;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.session.SessionSecrets;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.coordination.ClaimService;
 import dev.muster.service.coordination.ClaimService.ClaimOptions;
@@ -64,7 +64,7 @@ public final class CoordinationHttp {
         return claims.forceRelease(by.call(), keys, SessionSecrets.id(session), token);
       }
       if (by.author() != null || by.message() != null) {
-        throw ServiceException.invalidParameter(
+        throw MusterException.invalidParameter(
             "author", "and the parameter 'message' require 'force=true'");
       }
       return claims.release(call(), keys, participant(session), token);

@@ -5,7 +5,8 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.coordination.Place;
 import dev.muster.coordination.recipe.Counters;
-import dev.muster.ledger.Precondition;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.PageParams;
@@ -13,15 +14,14 @@ import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.NamespaceChecks;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.coordination.CounterService;
 import dev.muster.service.coordination.CounterService.CounterChanged;
 import dev.muster.service.coordination.CounterService.CounterDeleted;
 import dev.muster.service.coordination.CounterService.CounterPage;
 import dev.muster.service.coordination.CounterService.CounterValue;
+import dev.muster.store.replicated.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
@@ -93,7 +93,7 @@ public class CountersResource {
   public Uni<Versioned<CounterDeleted>> delete(@BeanParam CounterPath path) {
     Precondition precondition = precondition();
     if (precondition instanceof Precondition.Absent) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.INVALID_HEADER, "'If-None-Match: *' cannot be used with DELETE.");
     }
     return counters.delete(call(), path.place(), precondition);

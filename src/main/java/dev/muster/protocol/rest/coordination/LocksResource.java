@@ -10,7 +10,8 @@ import dev.muster.coordination.sync.Claim;
 import dev.muster.coordination.sync.Kind;
 import dev.muster.coordination.sync.Standing;
 import dev.muster.coordination.sync.SyncKey;
-import dev.muster.core.Bytes;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.rest.binding.Attribution;
 import dev.muster.protocol.rest.binding.PageParams;
@@ -26,9 +27,7 @@ import dev.muster.protocol.rest.openapi.Events;
 import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.protocol.rest.session.SessionSecrets;
 import dev.muster.service.Action;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.NamespaceChecks;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.coordination.ClaimService;
 import dev.muster.service.coordination.ClaimService.ClaimsReleased;
@@ -38,6 +37,7 @@ import dev.muster.service.coordination.SyncService.SyncConfigured;
 import dev.muster.service.coordination.SyncService.SyncDeleted;
 import dev.muster.service.coordination.SyncViews;
 import dev.muster.service.coordination.SyncViews.Lock;
+import dev.muster.store.core.Bytes;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
@@ -81,7 +81,7 @@ public class LocksResource {
       SortedSet<SyncKey> keys = new TreeSet<>();
       for (String name : locks.split(",", -1)) {
         if (!keys.add(new LockPath(namespace, name).key())) {
-          throw new ServiceException(
+          throw new MusterException(
               ErrorCode.INVALID_NAME, "The lock '" + name + "' is listed more than once.");
         }
       }
@@ -98,7 +98,7 @@ public class LocksResource {
       Map<String, String> overrides = modes == null ? Map.of() : modes;
       for (String name : overrides.keySet()) {
         if (keys.stream().noneMatch(key -> key.name().equals(name))) {
-          throw ServiceException.invalidField(
+          throw MusterException.invalidField(
               "modes." + name, "refers to a lock that is not in the request path");
         }
       }
@@ -115,7 +115,7 @@ public class LocksResource {
       return switch (mode == null ? SyncViews.WRITE : mode) {
         case SyncViews.WRITE -> Claim.ALL;
         case SyncViews.READ -> Claim.SHARED;
-        default -> throw ServiceException.invalidField(field, "must be 'read' or 'write'");
+        default -> throw MusterException.invalidField(field, "must be 'read' or 'write'");
       };
     }
   }

@@ -8,7 +8,7 @@ import static dev.muster.protocol.rest.coordination.CoordinationHttp.timeout;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.Place;
 import dev.muster.coordination.recipe.Queues;
-import dev.muster.core.Bytes;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
@@ -23,7 +23,6 @@ import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.coordination.QueueService;
 import dev.muster.service.coordination.QueueService.ItemAdded;
@@ -31,6 +30,7 @@ import dev.muster.service.coordination.QueueService.ItemReturned;
 import dev.muster.service.coordination.QueueService.ItemTaken;
 import dev.muster.service.coordination.QueueService.QueueDetail;
 import dev.muster.service.coordination.QueueService.QueuePage;
+import dev.muster.store.core.Bytes;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
@@ -129,7 +129,7 @@ public class QueuesResource {
           @RestQuery
           boolean requeue) {
     if (token == null) {
-      throw ServiceException.invalidParameter(
+      throw MusterException.invalidParameter(
           "token", "is required. Send the token returned with the item");
     }
     return queues.acknowledge(call(), path.place(), participant(session), token, requeue);

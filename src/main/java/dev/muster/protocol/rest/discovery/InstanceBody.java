@@ -1,20 +1,20 @@
 package dev.muster.protocol.rest.discovery;
 
-import static dev.muster.service.ServiceException.invalidField;
+import static dev.muster.error.MusterException.invalidField;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.muster.core.Limits;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.Instance;
 import dev.muster.discovery.Port;
 import dev.muster.discovery.Presence;
 import dev.muster.discovery.Registration;
-import dev.muster.discovery.check.CheckJson;
-import dev.muster.discovery.check.CheckLimits;
+import dev.muster.discovery.health.check.CheckJson;
+import dev.muster.discovery.health.check.CheckLimits;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.session.SessionSecrets;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.Seconds;
-import dev.muster.service.ServiceException;
+import dev.muster.store.core.Limits;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -152,7 +152,7 @@ public record InstanceBody(
 
   static <T> T required(String field, @Nullable T value) {
     if (value == null) {
-      throw new ServiceException(ErrorCode.MISSING_FIELD, "The field '" + field + "' is required.")
+      throw new MusterException(ErrorCode.MISSING_FIELD, "The field '" + field + "' is required.")
           .with("field", field);
     }
     return value;

@@ -1,12 +1,12 @@
 package dev.muster.protocol.rest.discovery;
 
-import static dev.muster.service.ServiceException.invalidParameter;
+import static dev.muster.error.MusterException.invalidParameter;
 
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.Selection;
-import dev.muster.selector.Selector;
-import dev.muster.selector.SelectorException;
+import dev.muster.format.selector.Selector;
+import dev.muster.format.selector.SelectorException;
 import dev.muster.service.RequestLimits;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;

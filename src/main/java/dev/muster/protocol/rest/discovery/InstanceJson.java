@@ -1,6 +1,5 @@
 package dev.muster.protocol.rest.discovery;
 
-import dev.muster.core.Bytes;
 import dev.muster.discovery.FlapDamping;
 import dev.muster.discovery.Instance;
 import dev.muster.discovery.InstanceStatus;
@@ -12,7 +11,8 @@ import dev.muster.service.Seconds;
 import dev.muster.service.discovery.CatalogService.RegisteredInstance;
 import dev.muster.service.discovery.InstanceView;
 import dev.muster.service.discovery.ServiceView;
-import dev.muster.session.SessionId;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.session.SessionId;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

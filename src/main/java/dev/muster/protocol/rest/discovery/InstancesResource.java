@@ -1,15 +1,16 @@
 package dev.muster.protocol.rest.discovery;
 
+import static dev.muster.error.MusterException.invalidParameter;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
-import static dev.muster.service.ServiceException.invalidParameter;
 
 import dev.muster.discovery.Health;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.LeaseReports;
 import dev.muster.discovery.Selection;
-import dev.muster.ledger.Precondition;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.ResponseCache;
@@ -25,9 +26,7 @@ import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.protocol.rest.session.KeepAliveParams;
 import dev.muster.service.Action;
 import dev.muster.service.Cursor;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.discovery.CatalogService;
 import dev.muster.service.discovery.CatalogService.RegisteredInstance;
@@ -40,6 +39,7 @@ import dev.muster.service.discovery.RegistrationService.LeaseRenewed;
 import dev.muster.service.discovery.ServiceView;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.replicated.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -196,7 +196,7 @@ public class InstancesResource {
   @Statuses(201)
   public Uni<HttpResult> register(@BeanParam InstancePath path, InstanceBody body) {
     if (!(precondition() instanceof Precondition.None)) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.INVALID_HEADER, "Registration does not support If-Match or If-None-Match.");
     }
     return registrations
@@ -212,7 +212,7 @@ public class InstancesResource {
   public Uni<Versioned<InstanceRemoved>> deregister(@BeanParam InstancePath path) {
     Precondition condition = precondition();
     if (condition instanceof Precondition.Absent) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.INVALID_HEADER, "'If-None-Match: *' cannot be used with DELETE.");
     }
     Long expected = condition instanceof Precondition.Modified match ? match.revision() : null;

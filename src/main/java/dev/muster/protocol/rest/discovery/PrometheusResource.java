@@ -3,13 +3,13 @@ package dev.muster.protocol.rest.discovery;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
 import dev.muster.discovery.Selection;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.Json;
 import dev.muster.protocol.http.ResponseCache;
 import dev.muster.protocol.rest.binding.PollParams;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import dev.muster.service.discovery.CatalogService;
 import dev.muster.service.discovery.InstanceView;
 import dev.muster.service.discovery.ServiceSet;
@@ -85,7 +85,7 @@ public class PrometheusResource {
 
   private static void checkLimit(int value, int max, String unit) {
     if (value > max) {
-      throw new ServiceException(
+      throw new MusterException(
               ErrorCode.LIMIT_EXCEEDED,
               "The target list would exceed %d %s. Filter it by 'namespace' and 'service'."
                   .formatted(max, unit))

@@ -1,14 +1,14 @@
 package dev.muster.protocol.rest.discovery;
 
-import static dev.muster.service.ServiceException.invalidField;
+import static dev.muster.error.MusterException.invalidField;
 
-import dev.muster.core.Limits;
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ServiceSettings;
 import dev.muster.discovery.ServiceSettings.WeightRule;
-import dev.muster.selector.Selector;
-import dev.muster.selector.SelectorException;
+import dev.muster.format.selector.Selector;
+import dev.muster.format.selector.SelectorException;
 import dev.muster.service.Seconds;
+import dev.muster.store.core.Limits;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.util.ArrayList;

@@ -5,7 +5,8 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
 import dev.muster.discovery.DiscoveryLimits;
 import dev.muster.discovery.ServiceSettings;
-import dev.muster.ledger.Precondition;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.Json;
 import dev.muster.protocol.http.ResponseCache;
@@ -20,9 +21,7 @@ import dev.muster.protocol.rest.openapi.Events;
 import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
 import dev.muster.service.Cursor;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.discovery.CatalogService;
 import dev.muster.service.discovery.ProtectionService;
@@ -37,6 +36,7 @@ import dev.muster.service.discovery.SubscriberService;
 import dev.muster.service.discovery.SubscriberService.Confirmed;
 import dev.muster.service.discovery.SubscriberService.SubscriberList;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.replicated.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -227,7 +227,7 @@ public class ServicesResource {
   private static @Nullable Long expectedVersion() {
     Precondition condition = precondition();
     if (condition instanceof Precondition.Present) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.INVALID_HEADER,
           "'If-Match: *' is not supported here. Send the revision you read.");
     }

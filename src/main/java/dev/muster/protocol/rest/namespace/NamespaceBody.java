@@ -6,10 +6,10 @@ import dev.muster.config.Namespaces;
 import dev.muster.config.Quota;
 import dev.muster.config.history.Retention;
 import dev.muster.config.review.ChangeRule;
-import dev.muster.core.Limits;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.namespace.Namespace.Freeze;
+import dev.muster.store.core.Limits;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import java.util.List;
@@ -63,7 +63,7 @@ public record NamespaceBody(
       return 0;
     }
     if (!days.isIntegralNumber()) {
-      throw ServiceException.invalidField("history.days", "must be an integer or null");
+      throw MusterException.invalidField("history.days", "must be an integer or null");
     }
     long number = days.canConvertToLong() ? days.longValue() : Long.MAX_VALUE;
     Limits.between("history.days", number, 1, ConfigLimits.HISTORY_DAYS_MAX, "days");
@@ -72,7 +72,7 @@ public record NamespaceBody(
 
   private static ChangeRule.Freeze freeze(@Nullable Freeze freeze) {
     if (freeze == null || freeze.reason() == null) {
-      throw new ServiceException(
+      throw new MusterException(
               ErrorCode.MISSING_FIELD, "A freeze requires 'from', 'until' and 'reason'.")
           .with("field", "freezes");
     }
@@ -83,7 +83,7 @@ public record NamespaceBody(
     try {
       return OffsetDateTime.parse(time == null ? "" : time).toInstant().toEpochMilli();
     } catch (DateTimeException | ArithmeticException malformed) {
-      throw ServiceException.invalidField(
+      throw MusterException.invalidField(
           "freezes", "needs timestamps in 'from' and 'until', such as 2027-01-31T06:00:00Z");
     }
   }

@@ -1,8 +1,8 @@
 package dev.muster.protocol.rest.openapi;
 
+import dev.muster.error.ErrorCode;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.rest.binding.ApiHeader;
-import dev.muster.service.ErrorCode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

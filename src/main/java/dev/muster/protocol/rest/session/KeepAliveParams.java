@@ -2,10 +2,10 @@ package dev.muster.protocol.rest.session;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.session.KeepAlive;
 import io.smallrye.mutiny.Uni;
@@ -31,7 +31,7 @@ public record KeepAliveParams(
   /** Responds with the stream, or fails without renewing if the client does not accept one. */
   public Uni<HttpResult> stream(Supplier<Uni<Versioned<KeepAlive>>> open) {
     if (!Headers.wantsEvents(context())) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.INVALID_HEADER, "This endpoint is a stream. Send 'Accept: text/event-stream'.");
     }
     return open.get().map(opened -> HttpResult.from(opened, this::events));

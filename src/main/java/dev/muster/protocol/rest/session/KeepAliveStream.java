@@ -1,11 +1,11 @@
 package dev.muster.protocol.rest.session;
 
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.EventStream;
 import dev.muster.protocol.http.ProblemDetails;
 import dev.muster.service.Errors;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Seconds;
-import dev.muster.service.ServiceException;
 import dev.muster.service.session.KeepAlive;
 import dev.muster.service.watch.WaitingCalls;
 import io.vertx.core.Context;
@@ -52,7 +52,7 @@ final class KeepAliveStream {
     response.exceptionHandler(failure -> disconnected());
     try {
       ticket = session.enter();
-    } catch (ServiceException full) {
+    } catch (MusterException full) {
       finish("problem", ProblemDetails.json(full));
       return;
     }

@@ -1,9 +1,9 @@
 package dev.muster.protocol.rest.session;
 
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Headers;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
-import dev.muster.session.SessionId;
+import dev.muster.store.session.SessionId;
 import io.vertx.ext.web.RoutingContext;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,7 @@ public final class SessionSecrets {
   public static String of(RoutingContext context) {
     String secret = Headers.single(context, HEADER);
     if (secret == null) {
-      throw new ServiceException(
+      throw new MusterException(
               ErrorCode.INVALID_SECRET,
               "The "
                   + HEADER
@@ -32,7 +32,7 @@ public final class SessionSecrets {
     return SessionId.parse(text == null ? "" : text)
         .orElseThrow(
             () ->
-                new ServiceException(
+                new MusterException(
                     ErrorCode.UNKNOWN_SESSION,
                     "A session id must be 1 to 16 lowercase hexadecimal digits, as returned"
                         + " when the session was opened."));

@@ -3,7 +3,6 @@ package dev.muster.protocol.rest.session;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 
-import dev.muster.core.Limits;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
@@ -20,6 +19,7 @@ import dev.muster.service.session.SessionService.SessionDetail;
 import dev.muster.service.session.SessionService.SessionOpened;
 import dev.muster.service.session.SessionService.SessionPage;
 import dev.muster.service.session.SessionService.SessionRenewed;
+import dev.muster.store.core.Limits;
 import io.smallrye.mutiny.Uni;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;

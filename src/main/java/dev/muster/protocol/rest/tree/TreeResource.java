@@ -4,10 +4,8 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Life;
-import dev.muster.core.Limits;
-import dev.muster.ledger.Precondition;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.Json;
@@ -25,10 +23,8 @@ import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.protocol.rest.session.SessionSecrets;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Seconds;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.tree.TreeService;
 import dev.muster.service.tree.TreeService.CreateOptions;
@@ -39,7 +35,11 @@ import dev.muster.service.tree.TreeViews.NodeStat;
 import dev.muster.service.tree.TreeViews.NodeWritten;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.WatchPoint;
-import dev.muster.watch.Scope;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Limits;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.watch.Scope;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
@@ -69,8 +69,8 @@ public class TreeResource {
   }
 
   public record NodePath(@RestPath @Nullable String path) {
-    dev.muster.core.Path parse() {
-      return dev.muster.core.Path.of(path == null ? "/" : "/" + path);
+    dev.muster.store.core.Path parse() {
+      return dev.muster.store.core.Path.of(path == null ? "/" : "/" + path);
     }
   }
 
@@ -90,13 +90,13 @@ public class TreeResource {
           precondition instanceof Precondition.Modified
               || precondition instanceof Precondition.Present;
       if (updates && (life != null || sequential || parents)) {
-        throw new ServiceException(
+        throw new MusterException(
             ErrorCode.INVALID_PARAMETER,
             "The parameters session, ttlSeconds, container, sequential and parents apply only to"
                 + " new nodes and cannot be combined with If-Match.");
       }
       if (sequential && precondition instanceof Precondition.Absent) {
-        throw new ServiceException(
+        throw new MusterException(
             ErrorCode.INVALID_HEADER,
             "If-None-Match cannot be used with a sequential node, which is always new.");
       }
@@ -105,7 +105,7 @@ public class TreeResource {
 
     private @Nullable Life life() {
       if ((session == null ? 0 : 1) + (ttlSeconds == null ? 0 : 1) + (container ? 1 : 0) > 1) {
-        throw new ServiceException(
+        throw new MusterException(
             ErrorCode.INVALID_PARAMETER,
             "Send only one of the parameters session, ttlSeconds and container.");
       }
@@ -154,7 +154,7 @@ public class TreeResource {
           .map(HttpResult::events);
     }
     if (recursive != null) {
-      throw new ServiceException(
+      throw new MusterException(
               ErrorCode.UNKNOWN_PARAMETER,
               "The parameter 'recursive' requires `Accept: text/event-stream`.")
           .with("parameter", "recursive");
@@ -215,7 +215,7 @@ public class TreeResource {
       @Parameter(description = "Also deletes the descendants") @RestQuery boolean recursive) {
     Precondition precondition = precondition();
     if (precondition instanceof Precondition.Absent) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.INVALID_HEADER, "'If-None-Match: *' cannot be used with DELETE.");
     }
     return tree.delete(call(), path.parse(), recursive, precondition);

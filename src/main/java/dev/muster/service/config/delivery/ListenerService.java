@@ -2,11 +2,6 @@ package dev.muster.service.config.delivery;
 
 import dev.muster.access.Address;
 import dev.muster.config.item.Configs;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.namespace.NamespaceNodes;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -14,14 +9,19 @@ import dev.muster.service.Cursor;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemKey;
-import dev.muster.subscriber.Client;
-import dev.muster.subscriber.Client.Piece;
-import dev.muster.subscriber.Client.Sort;
-import dev.muster.subscriber.ClusterListeners;
-import dev.muster.subscriber.ItemListeners;
-import dev.muster.subscriber.ListenedPage;
-import dev.muster.subscriber.ListenedPage.Spot;
-import dev.muster.subscriber.Standing;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.subscription.Client;
+import dev.muster.subscription.Client.Piece;
+import dev.muster.subscription.Client.Sort;
+import dev.muster.subscription.ClusterListeners;
+import dev.muster.subscription.ItemListeners;
+import dev.muster.subscription.ListenedPage;
+import dev.muster.subscription.ListenedPage.Spot;
+import dev.muster.subscription.Standing;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -37,11 +37,11 @@ public class ListenerService {
 
   private static final String ITEM_MARK = "=";
 
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final ClusterListeners listeners;
 
-  ListenerService(Ledger ledger, ClusterListeners listeners) {
-    this.ledger = ledger;
+  ListenerService(ReplicatedStore store, ClusterListeners listeners) {
+    this.store = store;
     this.listeners = listeners;
   }
 
@@ -173,11 +173,11 @@ public class ListenerService {
     return call.perform(Action.READ, key.address())
         .submit(
             () -> {
-              NamespaceChecks.requireExists(ledger.local(), key.namespace());
+              NamespaceChecks.requireExists(store.local(), key.namespace());
               return listeners.ofItem(path, limit);
             },
             found -> {
-              State state = ledger.local();
+              State state = store.local();
               return Versioned.at(
                   state.revision(),
                   new ListenerList(
@@ -199,13 +199,13 @@ public class ListenerService {
     return call.perform(Action.READ, Addresses.itemPrefix(namespace, prefix))
         .submit(
             () -> {
-              NamespaceChecks.requireExists(ledger.local(), namespace);
+              NamespaceChecks.requireExists(store.local(), namespace);
               return listeners.listened(
                   new ListenedPage.Wish(folder(namespace), prefix, after(cursor), cursor.limit()));
             },
             page ->
                 Versioned.at(
-                    ledger.local().revision(),
+                    store.local().revision(),
                     new WatchedItemPage(
                         page.lines().stream().map(WatchedItem::of).toList(),
                         next(cursor, page),
@@ -220,7 +220,7 @@ public class ListenerService {
         .submit(
             () -> listeners.clients(new Client.Wish(search, behind, limit)),
             found -> {
-              State state = ledger.local();
+              State state = store.local();
               return Versioned.at(
                   state.revision(),
                   new ClientList(

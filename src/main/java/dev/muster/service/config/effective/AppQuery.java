@@ -3,9 +3,9 @@ package dev.muster.service.config.effective;
 import dev.muster.access.Verb;
 import dev.muster.config.effective.Client;
 import dev.muster.config.effective.Layers;
-import dev.muster.service.ErrorCode;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.NamespaceChecks;
-import dev.muster.service.ServiceException;
 
 /**
  * Requests an application's effective configuration.
@@ -20,7 +20,7 @@ public record AppQuery(Client client, boolean resolve, boolean partial) {
 
   Layers requireComplete(Layers layers) {
     if (!partial && !layers.withheld().isEmpty()) {
-      throw new ServiceException(
+      throw new MusterException(
               ErrorCode.NOT_ALLOWED,
               "This configuration needs the reveal permission on: "
                   + String.join(", ", layers.withheld()))

@@ -11,14 +11,12 @@ import dev.muster.config.effective.Viewer;
 import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.Rollouts;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.config.secret.SecretException;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.NamespaceChecks;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.DeliveryTracker;
 import dev.muster.service.config.ItemKey;
@@ -30,7 +28,10 @@ import dev.muster.service.config.effective.EffectiveService.Resolved;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
-import dev.muster.subscriber.Subscription;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.subscription.Subscription;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -115,7 +116,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
     try {
       Layers layers = configs.layersAtOnce(state, query.client(), this);
       return layers == null || !layers.withheld().isEmpty() ? null : observation(state, layers);
-    } catch (EffectiveException | ServiceException e) {
+    } catch (MusterException e) {
       return null; // A worker finds out whether a canary is the cause.
     }
   }
@@ -129,10 +130,10 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
         reportCanaries(state, ErrorCode.NOT_ALLOWED);
       }
       return observation(state, layers);
-    } catch (EffectiveException e) {
-      throw failure(state, EffectiveErrors.of(e, state));
-    } catch (ServiceException denied) {
-      throw failure(state, denied);
+    } catch (SecretException notTheCanary) {
+      throw notTheCanary;
+    } catch (MusterException e) {
+      throw failure(state, e.at(state.revision()));
     }
   }
 
@@ -173,11 +174,11 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
       }
       return new Resolved<>(rendered, !canaries.isEmpty());
     } catch (EffectiveException e) {
-      throw failure(state, EffectiveErrors.of(e, state));
+      throw failure(state, e.at(state.revision()));
     }
   }
 
-  private ServiceException failure(State state, ServiceException problem) {
+  private MusterException failure(State state, MusterException problem) {
     reportCanaries(state, problem.code());
     return problem;
   }
@@ -204,7 +205,9 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
       Layers layers = configs.layers(state, query.client(), new OneCanary(this, canary));
       EffectiveConfigs.merge(layers, query.resolve());
       return !layers.withheld().isEmpty();
-    } catch (EffectiveException | ServiceException e) {
+    } catch (SecretException notTheCanary) {
+      throw notTheCanary;
+    } catch (MusterException e) {
       return true;
     }
   }

@@ -15,16 +15,13 @@ import dev.muster.config.effective.SpringEnvironment;
 import dev.muster.config.effective.Viewer;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.ItemMetadata;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.Errors;
 import dev.muster.service.NamespaceChecks;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.config.DeliveryTracker;
@@ -38,6 +35,9 @@ import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -106,9 +106,7 @@ public class EffectiveService {
             ReadOptions.LOCAL,
             new Tracking("", false),
             environment)
-        .flatMap(result -> Workers.run(true, () -> result.get().configuration().resolve(text)))
-        .onFailure(EffectiveException.class)
-        .transform(EffectiveErrors::of);
+        .flatMap(result -> Workers.run(true, () -> result.get().configuration().resolve(text)));
   }
 
   /** Returns the prefixes of the root and of the folders that match the search paths. */
@@ -119,7 +117,7 @@ public class EffectiveService {
           try {
             return new Folders(state, namespace).search(searchPaths);
           } catch (EffectiveException e) {
-            throw EffectiveErrors.of(e, state);
+            throw e.at(state.revision());
           }
         };
     return call.perform(Action.BROWSE, Addresses.configs(namespace))
@@ -184,22 +182,22 @@ public class EffectiveService {
               ? null
               : items.fault(state, namespace, edit.item(), edit.content(), ItemMetadata.NONE);
       if (refused != null) {
-        throw Outcomes.error(refused, edit.item()).at(state);
+        throw Outcomes.error(refused, edit.item()).at(state.revision());
       }
     }
     Preview.Outcome edited = Preview.of(state, namespace, edits);
     if (edited.unknown() != null) {
-      throw new ServiceException(
+      throw new MusterException(
               ErrorCode.UNKNOWN_ITEM,
               "Cannot delete item '" + edited.unknown() + "': it does not exist.")
           .with("item", edited.unknown())
-          .at(state);
+          .at(state.revision());
     }
     if (edited.refused() == null && appNamedLayers != null) {
       edited = Preview.withAppNamedLayers(edited.state(), namespace, appNamedLayers);
     }
     if (edited.refused() != null) {
-      throw Errors.of(edited.refused()).at(state);
+      throw Errors.of(edited.refused()).at(state.revision());
     }
     return edited.state();
   }
@@ -212,7 +210,7 @@ public class EffectiveService {
               query.requireComplete(configs.layersOnce(edited, query.client(), viewer)),
               query.resolve());
     } catch (EffectiveException e) {
-      throw EffectiveErrors.of(e, state);
+      throw e.at(state.revision());
     }
     List<KeyChange> changes = null;
     String problemBefore = null;

@@ -6,13 +6,12 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ContentDiff;
 import dev.muster.config.item.ItemMetadata;
-import dev.muster.core.State;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.format.diff.TextDiff;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.NamespaceChecks;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.SecretAccess;
@@ -21,6 +20,7 @@ import dev.muster.service.config.history.Diff.PropertyDiff;
 import dev.muster.service.config.schema.ValidationError;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.State;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.function.Function;
@@ -102,7 +102,7 @@ public class DiffService {
     }
     Release release = Releases.find(state, key.namespace(), key.name(), number);
     if (release == null) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.UNKNOWN_RELEASE,
           "Release %s of '%s' does not exist or is no longer retained."
               .formatted(number, key.name()));

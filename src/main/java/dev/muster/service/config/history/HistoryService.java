@@ -4,18 +4,14 @@ import dev.muster.config.history.Histories;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
 import dev.muster.config.item.Configs;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.ledger.Precondition;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
 import dev.muster.service.Deleted;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.NamespaceChecks;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWritten;
@@ -27,6 +23,10 @@ import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Instant;
@@ -37,19 +37,19 @@ import org.jspecify.annotations.Nullable;
 /** Lists, restores and purges the releases of items, including deleted items. */
 @Singleton
 public class HistoryService {
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final Configs configs;
   private final BlockingQueries queries;
   private final NamespaceQueries lists;
   private final PublishWarnings warnings;
 
   HistoryService(
-      Ledger ledger,
+      ReplicatedStore store,
       Configs configs,
       BlockingQueries queries,
       NamespaceQueries lists,
       PublishWarnings warnings) {
-    this.ledger = ledger;
+    this.store = store;
     this.configs = configs;
     this.queries = queries;
     this.lists = lists;
@@ -157,12 +157,12 @@ public class HistoryService {
             () ->
                 Uni.createFrom()
                     .completionStage(
-                        Histories.purge(ledger, key.namespace(), key.name(), precondition))
+                        Histories.purge(store, key.namespace(), key.name(), precondition))
                     .map(outcome -> Outcomes.deleted(outcome, key.name())));
   }
 
-  static ServiceException noHistory(ItemKey key) {
-    return new ServiceException(
+  static MusterException noHistory(ItemKey key) {
+    return new MusterException(
         ErrorCode.UNKNOWN_ITEM,
         "Item '%s' does not exist in namespace '%s' and has no history."
             .formatted(key.name(), key.namespace()));

@@ -4,18 +4,18 @@ import dev.muster.access.Address;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.history.RecentChanges;
 import dev.muster.config.item.Publication;
-import dev.muster.core.Path;
-import dev.muster.core.State;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.namespace.NamespaceQueries;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -47,11 +47,11 @@ public class RecentChangeService {
       @Nullable String namespace, String prefix, @Nullable String author, @Nullable String search) {
     public ChangeFilter {
       if (namespace != null && !NamespaceNodes.isName(namespace)) {
-        throw ServiceException.invalidParameter("namespace", "must be " + NamespaceNodes.NAME_RULE);
+        throw MusterException.invalidParameter("namespace", "must be " + NamespaceNodes.NAME_RULE);
       }
       if (search != null
           && (search.isEmpty() || search.length() > RequestLimits.SEARCH_CHARS_MAX)) {
-        throw ServiceException.invalidParameter(
+        throw MusterException.invalidParameter(
             "search", "must be 1 to " + RequestLimits.SEARCH_CHARS_MAX + " characters");
       }
     }

@@ -5,20 +5,20 @@ import dev.muster.config.Outcome;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRequests;
 import dev.muster.config.review.ReviewComment;
-import dev.muster.core.State;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.NamespaceChecks;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.Outcomes;
 import dev.muster.service.config.PublishWarnings;
 import dev.muster.service.namespace.NamespaceQueries;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.State;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Instant;
@@ -121,7 +121,7 @@ public class ChangeRequestQueries {
     NamespaceChecks.requireExists(state, namespace);
     ChangeRequest request = ChangeRequest.find(state, namespace, number);
     if (request == null) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.UNKNOWN_CHANGE_REQUEST, "Change request " + number + " does not exist.");
     }
     request

@@ -12,11 +12,11 @@ import dev.muster.config.review.ChangeRequests;
 import dev.muster.config.review.ChangeRequests.Actor;
 import dev.muster.config.review.ChangeRequests.Proposal;
 import dev.muster.config.review.ChangeReviews;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.NamespaceChecks;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.Outcomes;
 import io.smallrye.mutiny.Uni;
@@ -144,7 +144,7 @@ public class ChangeRequestService {
         () -> {
           Instant now = Instant.now();
           if (!at.isAfter(now) || !at.isBefore(now.plus(SCHEDULE_AHEAD_MAX))) {
-            throw ServiceException.invalidParameter(
+            throw MusterException.invalidParameter(
                 "at", "must be in the future, at most one year ahead");
           }
           call.act(Action.CHANGE_REQUEST_SCHEDULE, subject(ref), Map.of("at", at.toString()));
@@ -155,15 +155,15 @@ public class ChangeRequestService {
 
   private CompletionStage<Outcome> submitReview(Call call, RequestRef ref, Review review) {
     if (ref.version == 0 && (review == Review.APPROVE || review == Review.REJECT)) {
-      throw ServiceException.invalidParameter(
+      throw MusterException.invalidParameter(
           "version", "is required: the version of the request that you reviewed");
     }
     String message = call.publication().message();
     if (message.isBlank() && (review == Review.COMMENT || review == Review.REJECT)) {
-      throw ServiceException.invalidParameter("message", "is required to comment or reject");
+      throw MusterException.invalidParameter("message", "is required to comment or reject");
     }
     if (name(call).equals(UNVERIFIED)) {
-      throw ServiceException.invalidParameter(
+      throw MusterException.invalidParameter(
           "author", "is required when you are not authenticated");
     }
     call.act(

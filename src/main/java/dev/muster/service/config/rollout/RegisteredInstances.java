@@ -2,12 +2,12 @@ package dev.muster.service.config.rollout;
 
 import dev.muster.config.rollout.HealthGate;
 import dev.muster.config.rollout.HealthGate.InstanceHealth;
-import dev.muster.core.Node;
-import dev.muster.core.State;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.InstanceStatus;
 import dev.muster.discovery.StoredInstance;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.State;
 import java.util.List;
 
 /** Connects rollouts to service discovery. */

@@ -10,18 +10,16 @@ import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.Pace;
 import dev.muster.config.rollout.Rollouts;
-import dev.muster.core.State;
-import dev.muster.ledger.Precondition;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
 import dev.muster.service.Deleted;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Payload;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWritten;
@@ -34,8 +32,10 @@ import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
-import dev.muster.subscriber.ClusterListeners;
-import dev.muster.subscriber.ItemListeners;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.subscription.ClusterListeners;
+import dev.muster.subscription.ItemListeners;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -134,8 +134,7 @@ public class RolloutService {
           Rollout rollout = Rollouts.find(state, key.namespace(), key.name());
           if (rollout == null) {
             String detail = "Item '" + key.name() + "' has no rollout in progress.";
-            return Observation.absent(
-                () -> new ServiceException(ErrorCode.UNKNOWN_ROLLOUT, detail));
+            return Observation.absent(() -> new MusterException(ErrorCode.UNKNOWN_ROLLOUT, detail));
           }
           long version = rollout.node().stat().modifiedRevision();
           return Observation.of(version, () -> detail(call, state, key, rollout, client))
@@ -274,8 +273,8 @@ public class RolloutService {
         rollout.node().stat().modifiedRevision());
   }
 
-  private static ServiceException noTargets() {
-    return ServiceException.invalidParameter(
+  private static MusterException noTargets() {
+    return MusterException.invalidParameter(
         "percent",
         "or one of 'where', 'clients', 'count', 'addresses' and 'steps' is required to select"
             + " the target clients");

@@ -7,9 +7,9 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.Pace;
 import dev.muster.config.rollout.RolloutSteps;
 import dev.muster.discovery.InstanceKey;
-import dev.muster.selector.AddressRange;
-import dev.muster.selector.Selector;
-import dev.muster.service.ServiceException;
+import dev.muster.error.MusterException;
+import dev.muster.format.selector.AddressRange;
+import dev.muster.format.selector.Selector;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -36,7 +36,7 @@ public record RolloutSpec(
 
   public RolloutSpec {
     if (count != null && where != null) {
-      throw ServiceException.invalidParameter("count", "cannot be combined with 'where'");
+      throw MusterException.invalidParameter("count", "cannot be combined with 'where'");
     }
   }
 
@@ -84,7 +84,7 @@ public record RolloutSpec(
     Iterator<String> candidates = watchers.iterator();
     while (count != null && names.size() < count) {
       if (!candidates.hasNext()) {
-        throw ServiceException.invalidParameter(
+        throw MusterException.invalidParameter(
             "count",
             "is %d, but only %d named client(s) are watching the item"
                 .formatted(count, names.size()));

@@ -4,7 +4,7 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan;
-import dev.muster.selector.AddressRange;
+import dev.muster.format.selector.AddressRange;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

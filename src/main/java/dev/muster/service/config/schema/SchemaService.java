@@ -3,17 +3,14 @@ package dev.muster.service.config.schema;
 import dev.muster.access.Verb;
 import dev.muster.config.Outcome;
 import dev.muster.config.schema.Schemas;
-import dev.muster.core.Bytes;
-import dev.muster.core.State;
-import dev.muster.ledger.Precondition;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
 import dev.muster.service.Deleted;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.NamespaceChecks;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.Outcomes;
@@ -22,6 +19,9 @@ import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.WatchPoint;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Instant;
@@ -125,7 +125,7 @@ public class SchemaService {
     var schema = Schemas.find(state, target.namespace(), target.name());
     if (schema == null) {
       String detail = "No schema is set for '" + target.name() + "'.";
-      return Observation.absent(() -> new ServiceException(ErrorCode.UNKNOWN_SCHEMA, detail));
+      return Observation.absent(() -> new MusterException(ErrorCode.UNKNOWN_SCHEMA, detail));
     }
     return Observation.of(
         schema.node().stat().modifiedRevision(),

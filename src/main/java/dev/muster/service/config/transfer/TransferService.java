@@ -12,18 +12,14 @@ import dev.muster.config.transfer.InvalidFiles;
 import dev.muster.config.transfer.MusterArchive;
 import dev.muster.config.transfer.Plan;
 import dev.muster.config.transfer.Transfers;
-import dev.muster.core.State;
-import dev.muster.ledger.Ledger;
-import dev.muster.memory.Heap;
-import dev.muster.namespace.NamespaceNodes;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
 import dev.muster.service.ConcurrencyLimit;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import dev.muster.service.ServiceOperation;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
@@ -31,6 +27,10 @@ import dev.muster.service.config.Outcomes;
 import dev.muster.service.config.PublishWarnings;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.State;
+import dev.muster.store.memory.Heap;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.inject.Singleton;
@@ -51,14 +51,17 @@ public class TransferService {
           ErrorCode.TOO_MANY_TRANSFERS,
           "imports, exports and copies");
   private final Transfers transfers;
-  private final Ledger ledger;
+  private final ReplicatedStore store;
   private final BlockingQueries queries;
   private final PublishWarnings warnings;
 
   TransferService(
-      Transfers transfers, Ledger ledger, BlockingQueries queries, PublishWarnings warnings) {
+      Transfers transfers,
+      ReplicatedStore store,
+      BlockingQueries queries,
+      PublishWarnings warnings) {
     this.transfers = transfers;
-    this.ledger = ledger;
+    this.store = store;
     this.queries = queries;
     this.warnings = warnings;
   }
@@ -96,10 +99,10 @@ public class TransferService {
       Call call, String from, String to, String prefix, TransferOptions options) {
     var job = new Job(call, to, prefix, options);
     if (!NamespaceNodes.isName(from)) {
-      throw ServiceException.invalidParameter("from", "must be the name of the source namespace");
+      throw MusterException.invalidParameter("from", "must be the name of the source namespace");
     }
     if (from.equals(to)) {
-      throw ServiceException.invalidParameter("from", "must differ from the destination namespace");
+      throw MusterException.invalidParameter("from", "must differ from the destination namespace");
     }
     Uni<Versioned<Transfer>> work =
         job.run(state -> read(state, from, prefix), state -> version(state, from));
@@ -173,7 +176,7 @@ public class TransferService {
     Uni<Versioned<Transfer>> run(
         Function<State, Bundle> source, ToLongFunction<State> sourceVersion) {
       return Uni.createFrom()
-          .completionStage(ledger::fresh)
+          .completionStage(store::linearizable)
           .emitOn(Infrastructure.getDefaultWorkerPool())
           .flatMap(
               state -> {
@@ -188,11 +191,11 @@ public class TransferService {
     private void checkVersion(State state, long actual) {
       Long expected = options.expectedVersion();
       if (expected != null && expected != actual) {
-        throw new ServiceException(
+        throw new MusterException(
                 ErrorCode.REVISION_CONFLICT,
                 "Items have changed since revision " + expected + ". Repeat the dry run.")
             .with("actual", actual)
-            .at(state);
+            .at(state.revision());
       }
     }
 
@@ -208,7 +211,7 @@ public class TransferService {
       }
       Outcome.Refused blocked = ChangeRule.refusal(state, namespace);
       if (blocked != null) {
-        throw Outcomes.error(blocked).at(state);
+        throw Outcomes.error(blocked).at(state.revision());
       }
       prepare.run();
       Publication described =
@@ -221,19 +224,19 @@ public class TransferService {
     }
 
     private Versioned<Transfer> report(Bundle bundle, Plan plan, List<Transfers.Done> writes) {
-      State state = ledger.local();
+      State state = store.local();
       Set<String> items = plan.steps().stream().map(Plan.Step::name).collect(Collectors.toSet());
       List<String> found = warnings.find(call, state, namespace, items);
       Transfer transfer = Transfer.of(namespace, bundle, plan, options, writes, found);
       long failed =
           writes.stream().filter(write -> write.outcome() instanceof Outcome.Refused).count();
       if (failed > 0) {
-        throw new ServiceException(
+        throw new MusterException(
                 ErrorCode.INCOMPLETE_TRANSFER,
                 "%s of %s items were not written. Repeat the request to write the rest."
                     .formatted(failed, writes.size()))
             .with("transfer", transfer)
-            .at(state);
+            .at(state.revision());
       }
       return Versioned.at(state.revision(), transfer).largeIf(true);
     }

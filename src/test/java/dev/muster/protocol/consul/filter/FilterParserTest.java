@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.consul.ConsulJson;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,7 +69,7 @@ class FilterParserTest {
   void rejects(String expression) {
     assertEquals(
         ErrorCode.INVALID_PARAMETER,
-        assertThrows(ServiceException.class, () -> FilterParser.parse(expression).test(ENTRY))
+        assertThrows(MusterException.class, () -> FilterParser.parse(expression).test(ENTRY))
             .code());
   }
 }

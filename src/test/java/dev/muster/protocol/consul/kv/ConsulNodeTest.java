@@ -6,16 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Reply;
 import dev.muster.discovery.AgentOptions;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.Ledger;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.agent.NodeCheckPropagation;
 import dev.muster.service.discovery.ServiceView;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Reply;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import io.restassured.path.json.JsonPath;
@@ -42,7 +42,7 @@ class ConsulNodeTest {
       "{'Name':'web','Checks':[{'CheckID':'a','TTL':'5m','Status':'passing'},{'CheckID':'b','TTL':'6m','Status':'passing'}]}";
   private static final String EXTERNAL = "{'Node':'db','Address':'127.0.0.9',";
 
-  @Inject Ledger ledger;
+  @Inject ReplicatedStore store;
   private ConsulApi api;
 
   @BeforeEach
@@ -131,21 +131,20 @@ class ConsulNodeTest {
     leadUntil(
         "the record is removed",
         () ->
-            ServiceView.at(ledger.local(), api.namespace(), AgentOptions.NODES_SERVICE).size()
-                == 0);
+            ServiceView.at(store.local(), api.namespace(), AgentOptions.NODES_SERVICE).size() == 0);
   }
 
   private void leadUntil(String what, BooleanSupplier condition) {
-    var leader = new NodeCheckPropagation(ledger);
+    var leader = new NodeCheckPropagation(store);
     var elected =
         (Reply.Done)
-            ledger
+            store
                 .submit(
                     new Command.Transact(
-                        List.of(), List.of(Change.Create.persistent(Tenure.PATH, Bytes.EMPTY))))
+                        List.of(), List.of(Change.Create.persistent(LeaderTerm.PATH, Bytes.EMPTY))))
                 .join();
     try {
-      leader.begin(new Tenure(elected.revision()));
+      leader.begin(new LeaderTerm(elected.revision()));
       Http.await(
           what,
           () -> {
@@ -153,8 +152,8 @@ class ConsulNodeTest {
             return condition.getAsBoolean();
           });
     } finally {
-      ledger
-          .submit(new Command.Transact(List.of(), List.of(new Change.Delete(Tenure.PATH))))
+      store
+          .submit(new Command.Transact(List.of(), List.of(new Change.Delete(LeaderTerm.PATH))))
           .join();
     }
   }

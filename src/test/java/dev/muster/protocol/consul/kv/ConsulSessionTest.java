@@ -8,17 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.audit.Attempt;
 import dev.muster.audit.Outbox;
 import dev.muster.coordination.Place;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Node;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.duty.MemoryHeartbeats;
-import dev.muster.duty.Tenure;
-import dev.muster.ledger.Ledger;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.kv.SessionReaper;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.leader.LeaderTerm;
+import dev.muster.store.leader.MemoryHeartbeats;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import jakarta.inject.Inject;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 class ConsulSessionTest {
   private static final String NO_DELAY = "{'LockDelay':0}";
 
-  @Inject Ledger ledger;
+  @Inject ReplicatedStore store;
   @Inject MemoryHeartbeats heartbeats;
 
   private ConsulApi api;
@@ -46,13 +46,13 @@ class ConsulSessionTest {
   @BeforeEach
   void createNamespace() {
     api = ConsulApi.inNewNamespace();
-    reaper = new SessionReaper(ledger);
-    reaper.begin(new Tenure(submit(Change.Create.persistent(Tenure.PATH, Bytes.EMPTY))));
+    reaper = new SessionReaper(store);
+    reaper.begin(new LeaderTerm(submit(Change.Create.persistent(LeaderTerm.PATH, Bytes.EMPTY))));
   }
 
   @AfterEach
   void deleteNamespace() {
-    submit(new Change.Delete(Tenure.PATH));
+    submit(new Change.Delete(LeaderTerm.PATH));
     api.rest("PUT", "", "{'approvals':0}");
     api.rest("DELETE", "?force=true", "");
   }
@@ -84,12 +84,12 @@ class ConsulSessionTest {
     api.put("session/renew/" + session, "");
     var deleted = api.block("kv/lock");
     List<Long> lease =
-        ledger.local().sessions().values().stream()
+        store.local().sessions().values().stream()
             .filter(each -> each.owner().endsWith(session))
             .map(each -> each.id())
             .toList();
     assertTrue(heartbeats.heard().contains(lease.get(0)));
-    ledger.submit(new Command.CloseSessions(List.of(), lease)).join();
+    store.submit(new Command.CloseSessions(List.of(), lease)).join();
     expect(404, api.send("PUT", "session/renew/" + session, ""));
     reaper.tick(0);
     expect(404, deleted.join());
@@ -159,7 +159,7 @@ class ConsulSessionTest {
     Path locks = Place.of(api.namespace(), "consul-locks");
     Http.await(
         "the orphaned lock is removed",
-        () -> ledger.local().tree().find(locks).children().keySet().equals(Set.of("recreated")));
+        () -> store.local().tree().find(locks).children().keySet().equals(Set.of("recreated")));
   }
 
   @Test
@@ -201,24 +201,25 @@ class ConsulSessionTest {
     List<Attempt> events = new CopyOnWriteArrayList<>();
     Outbox outbox =
         new Outbox(
-            ledger,
+            store,
             batch -> {
               events.addAll(batch);
               return CompletableFuture.completedFuture(null);
             });
-    outbox.begin(new Tenure(ledger.local().tree().find(Tenure.PATH).stat().createdRevision()));
+    outbox.begin(
+        new LeaderTerm(store.local().tree().find(LeaderTerm.PATH).stat().createdRevision()));
     Http.await(
         "the outbox is empty",
         () -> {
           outbox.tick(0);
-          Node waiting = ledger.local().tree().find(Path.of("/muster/audit/outbox"));
+          Node waiting = store.local().tree().find(Path.of("/muster/audit/outbox"));
           return waiting == null || waiting.children().isEmpty();
         });
     return events;
   }
 
   private long submit(Change change) {
-    return ((Reply.Done) ledger.submit(new Command.Transact(List.of(), List.of(change))).join())
+    return ((Reply.Done) store.submit(new Command.Transact(List.of(), List.of(change))).join())
         .revision();
   }
 

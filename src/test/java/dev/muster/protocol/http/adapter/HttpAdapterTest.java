@@ -5,9 +5,9 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.startsWith;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.service.Action;
-import dev.muster.service.ServiceException;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import io.smallrye.mutiny.Uni;
@@ -32,7 +32,7 @@ class HttpAdapterTest {
     }
 
     @Override
-    protected HttpResult encode(RoutingContext context, ServiceException error) {
+    protected HttpResult encode(RoutingContext context, MusterException error) {
       return text(error.status(), error.code().text());
     }
   }

@@ -9,15 +9,15 @@ import dev.muster.audit.AllJournals;
 import dev.muster.audit.Attempt;
 import dev.muster.audit.Filter;
 import dev.muster.audit.Journal;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.MemoryPeers;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.Http;
 import dev.muster.service.Call;
 import dev.muster.service.Caller;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import dev.muster.service.audit.AuditReader;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.MemoryPeers;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -46,7 +46,7 @@ class AuditExportTest {
   private static final int RECORDS = RequestLimits.PAGE_ITEMS_MAX + 1;
 
   private final Vertx vertx = Vertx.vertx();
-  private final LocalLedger ledger = new LocalLedger();
+  private final LocalStore store = new LocalStore();
   private final AtomicInteger asked = new AtomicInteger();
   private final CompletableFuture<Context> gone = new CompletableFuture<>();
 
@@ -80,7 +80,7 @@ class AuditExportTest {
       var unused = journal.record(Attempt.byNode("test", Map.of()));
     }
     journal.record(Attempt.byNode("last", Map.of())).get(30, TimeUnit.SECONDS);
-    journals = new AllJournals(ledger, peers, journal);
+    journals = new AllJournals(store, peers, journal);
     journals.listen();
   }
 
@@ -89,7 +89,7 @@ class AuditExportTest {
     vertx.close().toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
     journals.close();
     journal.close();
-    ledger.close();
+    store.close();
   }
 
   /**
@@ -141,7 +141,7 @@ class AuditExportTest {
             Filter.ALL,
             () -> {
               if (asked.get() > 0) {
-                throw new ServiceException(ErrorCode.INVALID_TOKEN, "it was deleted");
+                throw new MusterException(ErrorCode.INVALID_TOKEN, "it was deleted");
               }
             })) {
       String told = read(socket);

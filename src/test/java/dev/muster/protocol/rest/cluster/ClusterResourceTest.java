@@ -10,10 +10,10 @@ import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import dev.muster.codec.SnapshotCodec;
-import dev.muster.core.State;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.MemoryPeers;
+import dev.muster.store.codec.SnapshotCodec;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.MemoryPeers;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -28,12 +28,12 @@ class ClusterResourceTest {
   private static final String CLUSTER = "/api/v1/cluster";
   private static final long BUDGET_DEFAULT = 1L << 30;
 
-  @Inject LocalLedger ledger;
+  @Inject LocalStore store;
   @Inject MemoryPeers peers;
 
   @Test
   void showsHowItDoes() {
-    State state = ledger.local();
+    State state = store.local();
     given()
         .get(CLUSTER)
         .then()
@@ -73,7 +73,7 @@ class ClusterResourceTest {
         .body("chain", matchesPattern("[0-9a-f]{16}"))
         .body("sha256", matchesPattern("[0-9a-f]{64}"));
     assertEquals(
-        HexFormat.of().formatHex(SnapshotCodec.digest(ledger.local())), first.path("sha256"));
+        HexFormat.of().formatHex(SnapshotCodec.digest(store.local())), first.path("sha256"));
     assertEquals((String) first.path("sha256"), given().get(CLUSTER + "/digest").path("sha256"));
 
     given().contentType("application/json").body("{}").post("/api/v1/sessions");
@@ -103,7 +103,7 @@ class ClusterResourceTest {
       assertEquals(
           (String) given().get(CLUSTER + "/digest").path("sha256"),
           digest.path("nodes[0].digest.sha256"));
-      digest.then().body("nodes[0].digest.applied", equalTo((int) ledger.local().applied()));
+      digest.then().body("nodes[0].digest.applied", equalTo((int) store.local().applied()));
     } finally {
       silent.leave();
     }
@@ -113,7 +113,7 @@ class ClusterResourceTest {
   @Test
   void setsTheDataBudget() {
     // For one megabyte more than is there, but not for two: each node weighs more than its data.
-    int budget = (int) ledger.local().tree().root().subtreeBytes() + (2 << 20);
+    int budget = (int) store.local().tree().root().subtreeBytes() + (2 << 20);
     try {
       set("{\"dataBudgetBytes\":" + budget + "}")
           .then()

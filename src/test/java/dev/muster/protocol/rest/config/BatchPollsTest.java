@@ -13,11 +13,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.item.Configs;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import java.io.IOException;
@@ -46,7 +46,7 @@ class BatchPollsTest extends WaitingRequests {
         pollLater(
             50, body(known(namespace, "x", x), known(other, "a/y", 0), known("none", "z", 0)));
     awaitParked(1);
-    Http.await("three items, each with its rollout", () -> ledger.parked() == 6);
+    Http.await("three items, each with its rollout", () -> store.parked() == 6);
     Http.put(namespace, "y", "1");
     Http.put(other, "a/z", "1");
     assertEquals(x, Http.put(namespace, "x", "1"));
@@ -71,7 +71,7 @@ class BatchPollsTest extends WaitingRequests {
     String body = body(items.toArray(new String[0]));
     var poll = pollLater(50, body);
     awaitParked(1);
-    Http.await("one path, and that of rollouts", () -> ledger.parked() == 2);
+    Http.await("one path, and that of rollouts", () -> store.parked() == 2);
     Http.put(namespace, "folder-1/other", "1");
     Http.put(namespace, "folder-1", "1");
     assertFalse(poll.isDone());
@@ -92,7 +92,7 @@ class BatchPollsTest extends WaitingRequests {
     items.add(known(namespace, "x", 0));
     var poll = pollLater(50, body(items.toArray(new String[0])));
     awaitParked(1);
-    Http.await("one path, and that of rollouts", () -> ledger.parked() == 2);
+    Http.await("one path, and that of rollouts", () -> store.parked() == 2);
     Http.put(namespace, "y", "1");
     Http.put(namespace, "x", "1");
     assertEquals(List.of("x"), answer(poll).getList("changed.name"));
@@ -152,8 +152,8 @@ class BatchPollsTest extends WaitingRequests {
     var many = pollLater(50, body(items));
     var one = pollLater(50, body(items[3]));
     awaitParked(2);
-    ledger.holdBack();
-    ledger.submitElsewhere(
+    store.holdBack();
+    store.submitElsewhere(
         new Command.Transact(
             List.of(),
             List.of(
@@ -161,7 +161,7 @@ class BatchPollsTest extends WaitingRequests {
                     Configs.path(namespace, "x-3"),
                     Bytes.utf8("new"),
                     Change.attributes(Map.of("content-type", "text/plain"))))));
-    ledger.restoreFromSnapshot();
+    store.restoreFromSnapshot();
     assertEquals(List.of("x-3"), answer(many).getList("changed.name"));
     assertEquals(List.of("x-3"), answer(one).getList("changed.name"));
   }
@@ -205,7 +205,7 @@ class BatchPollsTest extends WaitingRequests {
     }
     var poll = pollLater(50, body(items));
     awaitParked(8);
-    Http.await("each is waited for, and its rollout", () -> ledger.parked() == 32);
+    Http.await("each is waited for, and its rollout", () -> store.parked() == 32);
     Http.put(namespace, "x-15", "1");
     answer(poll);
   }

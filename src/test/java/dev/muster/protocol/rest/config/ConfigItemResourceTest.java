@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Path;
-import dev.muster.ledger.LocalLedger;
 import dev.muster.protocol.rest.Http;
+import dev.muster.store.core.Path;
+import dev.muster.store.replicated.LocalStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
 class ConfigItemResourceTest {
-  @Inject LocalLedger ledger;
+  @Inject LocalStore store;
 
   @Test
   void contentComesBackAsItWasSent() {
@@ -71,7 +71,7 @@ class ConfigItemResourceTest {
   void anUnchangedPutChangesNothing() {
     String namespace = Http.namespace();
     long revision = Http.put(namespace, "x", "hello");
-    long before = ledger.local().revision();
+    long before = store.local().revision();
     given()
         .config(Http.AS_IS)
         .contentType("text/plain")
@@ -81,7 +81,7 @@ class ConfigItemResourceTest {
         .statusCode(200)
         .header("ETag", "\"" + revision + "\"")
         .body("result", equalTo("unchanged"));
-    assertEquals(before, ledger.local().revision());
+    assertEquals(before, store.local().revision());
     given()
         .config(Http.AS_IS)
         .contentType("text/html")
@@ -187,7 +187,7 @@ class ConfigItemResourceTest {
     given().delete(Http.item(namespace, "a/b/c")).then().statusCode(200);
     given().get(Http.item(namespace, "a/b")).then().statusCode(200);
     given().delete(Http.item(namespace, "a/b")).then().statusCode(200);
-    assertNull(ledger.local().tree().find(Path.of("/config/" + namespace + "/a")));
+    assertNull(store.local().tree().find(Path.of("/config/" + namespace + "/a")));
   }
 
   @Test

@@ -7,8 +7,8 @@ import static org.hamcrest.Matchers.greaterThan;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.ledger.LocalLedger;
 import dev.muster.protocol.rest.Http;
+import dev.muster.store.replicated.LocalStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import jakarta.inject.Inject;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 class ConfigPatchResourceTest {
   private static final String YAML = "# who\nname: cart # the cart\nport: 80\n";
-  @Inject LocalLedger ledger;
+  @Inject LocalStore store;
 
   private static void put(String namespace, String item, String content) {
     given()
@@ -57,9 +57,9 @@ class ConfigPatchResourceTest {
         .then()
         .contentType("application/yaml")
         .body(equalTo(YAML.replace("80", "8080")));
-    long before = ledger.local().revision();
+    long before = store.local().revision();
     patch(namespace, "a/app.yaml", "{\"port\": 8080}").body("result", equalTo("unchanged"));
-    assertEquals(before, ledger.local().revision());
+    assertEquals(before, store.local().revision());
     patch(namespace, "a/app.yaml", "[1]").statusCode(200).body("inPlace", equalTo(false));
   }
 

@@ -3,12 +3,12 @@ package dev.muster.protocol.rest.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.config.effective.PreviewBody;
 import dev.muster.protocol.rest.config.effective.PreviewBody.ItemChange;
 import dev.muster.protocol.rest.config.review.ChangeRequestBody;
 import dev.muster.protocol.rest.config.review.ChangeRequestBody.ProposedChange;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,7 @@ class ItemChangesTest {
   }
 
   private static void refused(ErrorCode code, Executable read) {
-    ServiceException problem = assertThrows(ServiceException.class, read);
+    MusterException problem = assertThrows(MusterException.class, read);
     assertEquals(code, problem.code());
     assertEquals("changes[1].item", problem.members().get("field"));
   }

@@ -9,8 +9,8 @@ import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.ledger.LocalLedger;
 import dev.muster.protocol.rest.Http;
+import dev.muster.store.replicated.LocalStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import jakarta.inject.Inject;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @QuarkusTest
 class MetadataResourceTest {
-  @Inject LocalLedger ledger;
+  @Inject LocalStore store;
 
   private static String metadata(String namespace, String item) {
     return "/api/v1/namespaces/" + namespace + "/metadata/" + item;
@@ -71,7 +71,7 @@ class MetadataResourceTest {
   void theSameAgainChangesNothing() {
     String namespace = Http.namespace();
     put(namespace, "x", "1", Map.of("owner", "ann", "labels", "zone=eu"));
-    long before = ledger.local().revision();
+    long before = store.local().revision();
     put(namespace, "x", "1", Map.of("owner", "ann", "labels", "zone=eu"))
         .body("result", equalTo("unchanged"));
     put(namespace, "x", "1", Map.of()).body("result", equalTo("unchanged"));
@@ -79,7 +79,7 @@ class MetadataResourceTest {
         .statusCode(200)
         .body("result", equalTo("unchanged"))
         .body("release", nullValue());
-    assertEquals(before, ledger.local().revision());
+    assertEquals(before, store.local().revision());
   }
 
   @Test

@@ -15,12 +15,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.muster.config.item.Configs;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Reply;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Reply;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import java.util.ArrayList;
@@ -134,10 +134,10 @@ class PollResourceTest extends WaitingRequests {
   private void catchUpWithTwo() throws Exception {
     String namespace = Http.namespace();
     long old = Http.put(namespace, "x", "old");
-    ledger.holdBack();
+    store.holdBack();
     Reply.Done done =
         (Reply.Done)
-            ledger.submitElsewhere(
+            store.submitElsewhere(
                 new Command.Transact(
                     List.of(),
                     List.of(
@@ -157,7 +157,7 @@ class PollResourceTest extends WaitingRequests {
     poll(body(known(namespace, "x", old))).body("changed", hasSize(0));
     Http.await("both wait", () -> watchers.count() == 2 || byItem.isDone() || byState.isDone());
     assertFalse(byState.isDone());
-    ledger.catchUp();
+    store.catchUp();
     assertEquals("new", answer(byState).getString("changed[0].content"));
     assertEquals(List.of(), answer(byItem).getList("changed"));
   }

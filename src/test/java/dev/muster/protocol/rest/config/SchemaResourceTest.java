@@ -8,8 +8,8 @@ import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import dev.muster.ledger.LocalLedger;
 import dev.muster.protocol.rest.Http;
+import dev.muster.store.replicated.LocalStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import jakarta.inject.Inject;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SchemaResourceTest {
   private static final String PORT =
       "{\"type\":\"object\",\"properties\":{\"port\":{\"type\":\"integer\",\"maximum\":65535}}}";
-  @Inject LocalLedger ledger;
+  @Inject LocalStore store;
 
   private static String schemas(String namespace) {
     return Http.API + "/namespaces/" + namespace + "/schemas";
@@ -83,12 +83,12 @@ class SchemaResourceTest {
             .body("result", equalTo("created"))
             .extract()
             .header("ETag");
-    long before = ledger.local().revision();
+    long before = store.local().revision();
     schema(namespace, "a/b?scope=prefix", PORT)
         .statusCode(200)
         .header("ETag", etag)
         .body("result", equalTo("unchanged"));
-    assertEquals(before, ledger.local().revision());
+    assertEquals(before, store.local().revision());
     given()
         .get(schemas(namespace) + "/a/b")
         .then()

@@ -10,12 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.coordination.recipe.Barriers;
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import java.net.Socket;
@@ -98,8 +98,8 @@ class BarriersResourceTest extends WaitingRequests {
   @Test
   void nobodyPassesOnlyBecauseTheNodeIsBehind() throws Exception {
     var place = Barriers.place(namespace, "release");
-    ledger.holdBack();
-    ledger.submitElsewhere(
+    store.holdBack();
+    store.submitElsewhere(
         new Command.Transact(
             List.of(),
             List.of(
@@ -108,7 +108,7 @@ class BarriersResourceTest extends WaitingRequests {
     CompletableFuture<HttpResponse<String>> waiting = Http.getLater(release, "Prefer", "wait=30");
     given().get(release).then().body("raised", equalTo(false));
     assertFalse(waiting.isDone());
-    ledger.catchUp();
+    store.catchUp();
     awaitParked(1);
     given().delete(release).then().statusCode(200);
     assertTrue(waiting.get().body().contains("\"raised\":false"));

@@ -16,14 +16,14 @@ import dev.muster.coordination.sync.Claims;
 import dev.muster.coordination.sync.Kind;
 import dev.muster.coordination.sync.Released;
 import dev.muster.coordination.sync.SyncKey;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.Steps;
-import dev.muster.ledger.Turns;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.coordination.CoordinationRequests.Client;
 import dev.muster.protocol.rest.session.SessionSecrets;
 import dev.muster.service.watch.WaitingCalls;
-import dev.muster.session.SessionId;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.Turns;
+import dev.muster.store.session.SessionId;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.Response;
@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @QuarkusTest
 class LocksResourceTest {
   @Inject WaitingCalls watchers;
-  @Inject LocalLedger ledger;
+  @Inject LocalStore store;
 
   private CoordinationRequests world;
   private Client one;
@@ -170,16 +170,16 @@ class LocksResourceTest {
     CompletableFuture<Released> released;
     Socket leaving = waitFor("orders", two);
     try (leaving) {
-      ledger.holdBack(); // it has been granted before this node knows
+      store.holdBack(); // it has been granted before this node knows
       released =
-          new Claims(new Steps(ledger, new Turns()))
+          new Claims(new Steps(store, new Turns()))
               .release(
                   List.of(new SyncKey(world.namespace, Kind.LOCK, "orders")),
                   SessionId.parse(one.id()).orElseThrow(),
                   null);
     }
     Http.await("nobody waits", () -> watchers.count() == 0);
-    ledger.catchUp();
+    store.catchUp();
     assertEquals(1, released.join().keys().size());
     Http.await(
         "it is free", () -> !given().get(world.lock("orders")).jsonPath().getBoolean("held"));

@@ -9,13 +9,13 @@ import static org.hamcrest.Matchers.greaterThanOrEqualTo;
 import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Path;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Path;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
@@ -79,7 +79,7 @@ class AllServicesResourceTest extends WaitingRequests {
         List.of(
             new Change.Ensure(application, Life.persistent()),
             Change.Create.persistent(application.child("10.0.0.1:20880"), Bytes.utf8("{}")));
-    ledger.submit(new Command.Transact(List.of(), changes)).join();
+    store.submit(new Command.Transact(List.of(), changes)).join();
     get(ALL + "?search=20880").body("services", empty());
     get(Http.API + "/zones");
     get(Http.API + "/prometheus/sd");
@@ -176,7 +176,7 @@ class AllServicesResourceTest extends WaitingRequests {
     Bytes guard =
         Bytes.utf8("{\"sinceMillis\":1,\"lost\":2,\"of\":3,\"threshold\":0.5,\"untilMillis\":9}");
     Map<String, String> kept = Map.of("health", "critical", "kept", "zone");
-    ledger
+    store
         .submit(
             new Command.Transact(
                 List.of(),

@@ -9,8 +9,8 @@ import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.duty.MemoryHeartbeats;
-import dev.muster.session.SessionId;
+import dev.muster.store.leader.MemoryHeartbeats;
+import dev.muster.store.session.SessionId;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;

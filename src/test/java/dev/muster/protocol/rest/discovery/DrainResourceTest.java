@@ -11,9 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.ledger.MemoryPeers;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.store.replicated.MemoryPeers;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
 import io.restassured.path.json.JsonPath;

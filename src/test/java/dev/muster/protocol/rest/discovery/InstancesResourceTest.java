@@ -11,14 +11,14 @@ import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.duty.MemoryHeartbeats;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.namespace.NamespaceNodes;
 import dev.muster.protocol.rest.RawRequest;
-import dev.muster.session.SessionId;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.leader.MemoryHeartbeats;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.session.SessionId;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 public class InstancesResourceTest {
   private static final String BODY = "{\"address\":\"10.0.0.1\",\"port\":8080}";
 
-  @Inject LocalLedger ledger;
+  @Inject LocalStore store;
   @Inject MemoryHeartbeats heartbeats;
 
   @TestHTTPResource("/api/v1")
@@ -67,7 +67,7 @@ public class InstancesResourceTest {
         List.of(
             new Change.Ensure(NamespaceNodes.path(namespace), Life.persistent()),
             new Change.Ensure(NamespaceNodes.services(namespace), Life.persistent()));
-    ledger.submit(new Command.Transact(List.of(), changes)).join();
+    store.submit(new Command.Transact(List.of(), changes)).join();
     services = "/api/v1/namespaces/" + namespace + "/services";
     instances = services + "/cart/instances";
   }
@@ -275,7 +275,7 @@ public class InstancesResourceTest {
 
   @Test
   void streamsWhoComesAndGoes() throws Exception {
-    long from = ledger.local().revision();
+    long from = store.local().revision();
     put("/cart-1", BODY);
     put("/cart-1", "{\"address\":\"10.0.0.2\",\"port\":8080}");
     given().delete(instances + "/cart-1").then().statusCode(200);
@@ -295,7 +295,7 @@ public class InstancesResourceTest {
         .put(instances.replace("/instances", "/weights"))
         .then()
         .statusCode(200);
-    long from = ledger.local().revision();
+    long from = store.local().revision();
     put("/cart-2", "{\"address\":\"10.0.0.2\",\"port\":8080,\"tags\":[\"canary\"]}");
     put("/cart-3", "{\"address\":\"10.0.0.3\",\"port\":8080}");
     try (BufferedReader lines = stream(from)) {

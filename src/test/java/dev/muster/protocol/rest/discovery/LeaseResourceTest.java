@@ -8,14 +8,14 @@ import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
 import dev.muster.discovery.DiscoveryLimits;
-import dev.muster.ledger.LocalLedger;
 import dev.muster.protocol.rest.Http;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.replicated.LocalStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** Heartbeats that tell something, and services that are protected. */
 @QuarkusTest
 class LeaseResourceTest {
-  @Inject LocalLedger ledger;
+  @Inject LocalStore store;
 
   private static String register(String namespace) {
     String instance = "/api/v1/namespaces/" + namespace + "/services/s/instances/i";
@@ -52,10 +52,10 @@ class LeaseResourceTest {
         .then()
         .body("health", equalTo("critical"))
         .body("components.heartbeat.output", equalTo("no disk"));
-    long revision = ledger.local().revision();
+    long revision = store.local().revision();
     beat(instance, "{\"status\":\"fail\",\"output\":\"no disk yet\"}").then().statusCode(200);
     given().put(instance + "/lease").then().statusCode(200);
-    assertEquals(revision, ledger.local().revision());
+    assertEquals(revision, store.local().revision());
     given().get(instance).then().body("health", equalTo("critical"));
     beat(instance, "{\"status\":\"warn\"}").then().statusCode(200);
     given().get(instance).then().body("health", equalTo("warning"));
@@ -133,7 +133,7 @@ class LeaseResourceTest {
     String list = services + "/s/instances?health=passing";
     given().get(list).then().body("protected", nullValue());
     Reply written =
-        ledger
+        store
             .submit(
                 new Command.Transact(
                     List.of(),

@@ -6,10 +6,10 @@ import static org.hamcrest.Matchers.containsString;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.duty.MemoryHeartbeats;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.WaitingRequests;
-import dev.muster.session.SessionId;
+import dev.muster.store.leader.MemoryHeartbeats;
+import dev.muster.store.session.SessionId;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -65,7 +65,7 @@ class LeaseStreamsTest extends WaitingRequests {
   }
 
   private boolean lives(long session) {
-    return ledger.local().sessions().containsKey(session);
+    return store.local().sessions().containsKey(session);
   }
 
   @Test
@@ -112,7 +112,7 @@ class LeaseStreamsTest extends WaitingRequests {
       Http.readUntil(socket, "0\r\n\r\n");
     }
     awaitParked(0);
-    ledger.fresh().join();
+    store.linearizable().join();
     assertTrue(lives(session));
   }
 
@@ -125,7 +125,7 @@ class LeaseStreamsTest extends WaitingRequests {
       Http.readUntil(socket, "event: moved");
     }
     awaitParked(0);
-    ledger.fresh().join();
+    store.linearizable().join();
     assertTrue(lives(session));
   }
 

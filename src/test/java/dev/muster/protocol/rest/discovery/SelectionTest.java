@@ -11,15 +11,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
 import dev.muster.discovery.Health;
 import dev.muster.discovery.InstanceKey;
 import dev.muster.discovery.InstanceStatus;
 import dev.muster.discovery.Verdicts;
-import dev.muster.namespace.NamespaceNodes;
 import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.namespace.NamespaceNodes;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import io.restassured.response.ValidatableResponse;
@@ -53,7 +53,7 @@ class SelectionTest extends WaitingRequests {
         List.of(
             new Change.Ensure(NamespaceNodes.path(namespace), Life.persistent()),
             new Change.Ensure(NamespaceNodes.services(namespace), Life.persistent()));
-    ledger.submit(new Command.Transact(List.of(), changes)).join();
+    store.submit(new Command.Transact(List.of(), changes)).join();
     service = "/api/v1/namespaces/" + namespace + "/services/cart";
     instances = service + "/instances";
   }
@@ -83,7 +83,7 @@ class SelectionTest extends WaitingRequests {
 
   private void find(String id, Health health) {
     InstanceKey key = new InstanceKey(namespace, "cart", id);
-    long created = ledger.local().tree().find(key.path()).stat().createdRevision();
+    long created = store.local().tree().find(key.path()).stat().createdRevision();
     assertEquals(
         Verdicts.Outcome.WRITTEN,
         verdicts

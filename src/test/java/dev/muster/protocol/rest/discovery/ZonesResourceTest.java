@@ -9,13 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Bytes;
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Path;
-import dev.muster.core.Reply;
-import dev.muster.ledger.LocalLedger;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.replicated.LocalStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import jakarta.inject.Inject;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class ZonesResourceTest {
   private static final String SERVICES = "/api/v1/namespaces/zones/services/";
 
-  @Inject LocalLedger ledger;
+  @Inject LocalStore store;
 
   @BeforeEach
   void ensureNamespace() {
@@ -78,7 +78,7 @@ class ZonesResourceTest {
     write(
         new Change.SetAttributes(
             node,
-            ledger
+            store
                 .local()
                 .tree()
                 .find(node)
@@ -127,7 +127,7 @@ class ZonesResourceTest {
 
   private void write(Change... changes) {
     assertTrue(
-        ledger.submit(new Command.Transact(List.of(), List.of(changes))).join()
+        store.submit(new Command.Transact(List.of(), List.of(changes))).join()
             instanceof Reply.Done);
   }
 

@@ -10,11 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.duty.MemoryHeartbeats;
-import dev.muster.ledger.LocalLedger;
-import dev.muster.ledger.UnavailableException;
 import dev.muster.protocol.rest.Http;
-import dev.muster.session.SessionId;
+import dev.muster.store.leader.MemoryHeartbeats;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.UnavailableException;
+import dev.muster.store.session.SessionId;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SessionsResourceTest {
   private static final String SESSIONS = "/api/v1/sessions";
 
-  @Inject LocalLedger ledger;
+  @Inject LocalStore store;
   @Inject MemoryHeartbeats heartbeats;
 
   @Test
@@ -146,21 +146,21 @@ class SessionsResourceTest {
   @ParameterizedTest
   @CsvSource({"NOT_DONE,not-done", "UNKNOWN,unknown"})
   void saysWhatIsKnownOfAWriteWithoutAQuorum(UnavailableException.Outcome outcome, String text) {
-    ledger.stall();
+    store.stall();
     try {
       CompletableFuture<Response> answer =
           CompletableFuture.supplyAsync(() -> json("{}").post(SESSIONS));
       Http.await(
           "what hangs is given up",
           () -> {
-            ledger.giveUp(outcome);
+            store.giveUp(outcome);
             return answer.isDone();
           });
       problem(answer.join(), 503, "unavailable")
           .header("Retry-After", "1")
           .body("outcome", equalTo(text));
     } finally {
-      ledger.resume();
+      store.resume();
     }
   }
 

@@ -8,12 +8,12 @@ import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.core.Life;
-import dev.muster.core.Path;
-import dev.muster.ledger.LocalLedger;
 import dev.muster.protocol.rest.RawRequest;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Path;
+import dev.muster.store.replicated.LocalStore;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
 class TreeResourceTest {
-  @Inject LocalLedger ledger;
+  @Inject LocalStore store;
 
   @TestHTTPResource("/")
   URI server;
@@ -54,7 +54,7 @@ class TreeResourceTest {
     path = "/t" + Integer.toHexString((test.getTestMethod() + test.getDisplayName()).hashCode());
     tree = "/api/v1/tree" + path;
     Change ensure = new Change.Ensure(Path.of(path), Life.persistent());
-    ledger.submit(new Command.Transact(List.of(), List.of(ensure))).join();
+    store.submit(new Command.Transact(List.of(), List.of(ensure))).join();
   }
 
   @Test
@@ -218,7 +218,7 @@ class TreeResourceTest {
 
   @Test
   void watchesANodeItsChildrenOrAllBelow() throws Exception {
-    long from = ledger.local().revision();
+    long from = store.local().revision();
     put("/a", "1");
     raw("2").put(tree + "/a/b?parents");
     raw("3").put(tree + "/a/b/c?parents");
@@ -275,7 +275,7 @@ class TreeResourceTest {
       problem(given().delete(target + below + "?recursive"), 403, "reserved-branch");
     }
     Change ensure = new Change.Ensure(Path.of("/" + branch), Life.persistent());
-    ledger.submit(new Command.Transact(List.of(), List.of(ensure))).join();
+    store.submit(new Command.Transact(List.of(), List.of(ensure))).join();
     given().get(target).then().statusCode(200);
     put("/" + branch, "x").then().statusCode(201);
     raw("x").put("/api/v1/tree/" + branch + "x").then().statusCode(201);

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.muster.access.Identity;
 import dev.muster.config.transfer.Bundle;
 import dev.muster.config.transfer.Plan;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.service.Call;
 import dev.muster.service.Caller;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.Policy;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import io.quarkus.test.junit.QuarkusTest;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.Cancellable;
@@ -39,7 +39,7 @@ class TransferServiceTest {
   }
 
   private static ErrorCode failure(Uni<?> result) {
-    return assertThrows(ServiceException.class, () -> result.await().atMost(Duration.ofSeconds(30)))
+    return assertThrows(MusterException.class, () -> result.await().atMost(Duration.ofSeconds(30)))
         .code();
   }
 

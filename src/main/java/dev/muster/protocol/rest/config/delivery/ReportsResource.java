@@ -2,6 +2,8 @@ package dev.muster.protocol.rest.config.delivery;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.PageParams;
@@ -9,8 +11,6 @@ import dev.muster.protocol.rest.binding.Performs;
 import dev.muster.protocol.rest.binding.PollParams;
 import dev.muster.protocol.rest.config.ItemPath;
 import dev.muster.service.Action;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.delivery.ReportService;
 import io.smallrye.mutiny.Uni;
@@ -58,13 +58,13 @@ public class ReportsResource {
           @RestQuery
           @Nullable String failed) {
     if (revision == null) {
-      throw ServiceException.invalidParameter(
+      throw MusterException.invalidParameter(
           "revision", "is required. Send the content's ETag without the quotes");
     }
     String client = call().caller().clientId();
     if (client == null) {
       String header = ApiHeader.CLIENT_NAME.headerName();
-      throw new ServiceException(
+      throw new MusterException(
               ErrorCode.INVALID_HEADER,
               "The " + header + " header is required to identify the client.")
           .with("header", header);

@@ -2,7 +2,7 @@ package dev.muster.protocol.rest.config.effective;
 
 import dev.muster.config.effective.Client;
 import dev.muster.config.effective.EffectiveLimits;
-import dev.muster.service.ServiceException;
+import dev.muster.error.MusterException;
 import dev.muster.service.config.effective.AppQuery;
 import jakarta.ws.rs.DefaultValue;
 import java.util.ArrayList;
@@ -71,13 +71,13 @@ public record EffectiveParams(
     List<String> profiles = new ArrayList<>();
     for (String profile : split(text)) {
       if (!Client.isProfile(profile) || profiles.contains(profile)) {
-        throw ServiceException.invalidParameter(
+        throw MusterException.invalidParameter(
             "profile", "must be distinct comma-separated names, each " + Client.PROFILE_RULE);
       }
       profiles.add(profile);
     }
     if (profiles.size() > EffectiveLimits.PROFILES_MAX) {
-      throw ServiceException.invalidParameter(
+      throw MusterException.invalidParameter(
           "profile", "must have at most " + EffectiveLimits.PROFILES_MAX + " names");
     }
     return profiles;
@@ -88,12 +88,12 @@ public record EffectiveParams(
     for (String label : split(text)) {
       var matcher = LABEL.matcher(label);
       if (!matcher.matches() || labels.put(matcher.group(1), matcher.group(2)) != null) {
-        throw ServiceException.invalidParameter(
+        throw MusterException.invalidParameter(
             "labels", "must be name=value pairs with distinct names, such as zone=a,tier=gold");
       }
     }
     if (labels.size() > EffectiveLimits.LABELS_MAX) {
-      throw ServiceException.invalidParameter(
+      throw MusterException.invalidParameter(
           "labels", "must have at most " + EffectiveLimits.LABELS_MAX + " labels");
     }
     return labels;
@@ -102,7 +102,7 @@ public record EffectiveParams(
   private static List<String> parseItems(@Nullable String text) {
     List<String> items = List.of(split(text));
     if (items.contains("") || items.size() > EffectiveLimits.LAYERS_MAX) {
-      throw ServiceException.invalidParameter(
+      throw MusterException.invalidParameter(
           "items", "must be up to " + EffectiveLimits.LAYERS_MAX + " comma-separated item names");
     }
     return items;
@@ -113,7 +113,7 @@ public record EffectiveParams(
       return Client.EXTENSIONS;
     }
     if (!EXTENSION_LIST.matcher(text).matches()) {
-      throw ServiceException.invalidParameter(
+      throw MusterException.invalidParameter(
           "extensions", "must be 'none' or up to 16 file extensions, such as yaml,properties");
     }
     return text.equals("none") ? List.of() : Stream.of(split(text)).distinct().toList();

@@ -3,7 +3,7 @@ package dev.muster.protocol.rest.config.effective;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
 import dev.muster.config.effective.Effective;
-import dev.muster.core.Bytes;
+import dev.muster.error.MusterException;
 import dev.muster.format.Format;
 import dev.muster.format.edit.PropertyText;
 import dev.muster.protocol.http.CachingRenderer;
@@ -20,12 +20,12 @@ import dev.muster.protocol.rest.config.ConfigHttp;
 import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.config.effective.AppQuery;
 import dev.muster.service.config.effective.Configuration;
 import dev.muster.service.config.effective.EffectiveService;
+import dev.muster.store.core.Bytes;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DefaultValue;
@@ -121,7 +121,7 @@ public class EffectiveResource {
       @BeanParam ReadParams read,
       @MaxBytes(RequestLimits.BODY_BYTES_MAX) PreviewBody body) {
     if (diff && !params.detailed()) {
-      throw ServiceException.invalidParameter("diff", "requires as=json");
+      throw MusterException.invalidParameter("diff", "requires as=json");
     }
     return configs
         .preview(call(), params.query(), body.edits(), body.appNamedLayers(), diff, read.options())

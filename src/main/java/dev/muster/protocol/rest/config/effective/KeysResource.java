@@ -3,12 +3,12 @@ package dev.muster.protocol.rest.config.effective;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.context;
 
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Query;
 import dev.muster.protocol.rest.binding.PageParams;
 import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.binding.RequestBinder;
 import dev.muster.service.Cursor;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.effective.KeySearchService;
 import io.smallrye.mutiny.Uni;
@@ -54,7 +54,7 @@ public class KeysResource {
     if (prefix != null
         || page.token() != null
         || RequestBinder.query(context()).text(Query.LIMIT) != null) {
-      throw ServiceException.invalidParameter(
+      throw MusterException.invalidParameter(
           "key", "cannot be combined with prefix, limit or cursor");
     }
     return keys.uses(call(), namespace, key, read.options());

@@ -2,9 +2,9 @@ package dev.muster.protocol.rest.config.effective;
 
 import dev.muster.config.effective.EffectiveLimits;
 import dev.muster.config.effective.Preview;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.config.ItemChanges;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -30,19 +30,19 @@ public record PreviewBody(
   /**
    * The changes.
    *
-   * @throws ServiceException if they are not well-formed; their contents are not looked at
+   * @throws MusterException if they are not well-formed; their contents are not looked at
    */
   public List<Preview.Edit> edits() {
     if (changes == null && appNamedLayers != null) {
       return List.of();
     }
     if (changes == null) {
-      throw new ServiceException(
+      throw new MusterException(
               ErrorCode.MISSING_FIELD, "The field 'changes' or 'appNamedLayers' is required.")
           .with("field", ItemChanges.FIELD);
     }
     if (changes.size() > EffectiveLimits.PREVIEW_CHANGES_MAX) {
-      throw ServiceException.invalidField(
+      throw MusterException.invalidField(
           ItemChanges.FIELD,
           "must have at most " + EffectiveLimits.PREVIEW_CHANGES_MAX + " changes");
     }
@@ -52,7 +52,7 @@ public record PreviewBody(
   private static Preview.Edit edit(ItemChange change, String item, String field) {
     boolean delete = change.delete != null && change.delete;
     if (delete == (change.content != null)) {
-      throw ServiceException.invalidField(field, "must have either 'content' or 'delete': true");
+      throw MusterException.invalidField(field, "must have either 'content' or 'delete': true");
     }
     return new Preview.Edit(
         item,

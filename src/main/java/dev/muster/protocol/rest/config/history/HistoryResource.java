@@ -3,6 +3,7 @@ package dev.muster.protocol.rest.config.history;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 
+import dev.muster.error.MusterException;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.Attribution;
@@ -15,7 +16,6 @@ import dev.muster.protocol.rest.config.SharedPages;
 import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
 import dev.muster.service.Deleted;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemWritten;
 import dev.muster.service.config.history.HistoryService;
@@ -79,7 +79,7 @@ public class HistoryResource {
           @Nullable Integer rollback,
       @BeanParam Attribution by) {
     if (rollback == null) {
-      throw ServiceException.invalidParameter(
+      throw MusterException.invalidParameter(
           "rollback", "is required. Send the release number to roll back to");
     }
     return history.rollBack(by.call(), path.key(), rollback, precondition());

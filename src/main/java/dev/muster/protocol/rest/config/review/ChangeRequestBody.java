@@ -6,15 +6,15 @@ import dev.muster.config.item.MetadataChange;
 import dev.muster.config.review.ChangeRequests;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
-import dev.muster.core.Bytes;
-import dev.muster.core.LimitExceededException;
-import dev.muster.core.Limits;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.format.selector.Selector;
 import dev.muster.protocol.rest.config.ItemChanges;
-import dev.muster.selector.Selector;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.config.review.RequestedItem.PlannedRollout;
 import dev.muster.service.config.rollout.RolloutSpec;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.core.Limits;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -66,15 +66,15 @@ public record ChangeRequestBody(
 
     private ChangeRequests.PropertyEdit edit(String field) {
       if (key == null || key.isEmpty() || key.length() > ConfigLimits.PROPERTY_KEY_CHARS_MAX) {
-        throw ServiceException.invalidField(
+        throw MusterException.invalidField(
             field + ".key",
             "must have 1 to " + ConfigLimits.PROPERTY_KEY_CHARS_MAX + " characters");
       }
       if (Boolean.TRUE.equals(delete) == (value != null)) {
-        throw ServiceException.invalidField(field, "needs either 'value' or 'delete': true");
+        throw MusterException.invalidField(field, "needs either 'value' or 'delete': true");
       }
       if (line != null && line < 1) {
-        throw ServiceException.invalidField(field + ".line", "must be at least 1");
+        throw MusterException.invalidField(field + ".line", "must be at least 1");
       }
       if (value != null) {
         Limits.atMost(
@@ -90,11 +90,11 @@ public record ChangeRequestBody(
   /**
    * Returns the changes, without validating their contents.
    *
-   * @throws ServiceException if the body is malformed
+   * @throws MusterException if the body is malformed
    */
   public List<ChangeRequests.Proposal> toChanges() {
     if (changes.isEmpty()) {
-      throw new ServiceException(
+      throw new MusterException(
               ErrorCode.MISSING_FIELD, "Field 'changes' must list at least one item.")
           .with("field", ItemChanges.FIELD);
     }
@@ -123,7 +123,7 @@ public record ChangeRequestBody(
             .filter(Objects::nonNull)
             .count();
     if (given != (delete ? 0 : 1)) {
-      throw ServiceException.invalidField(
+      throw MusterException.invalidField(
           field, "needs exactly one of 'content', 'contentBase64', 'property' and 'delete': true");
     }
     if (change.content != null) {
@@ -136,7 +136,7 @@ public record ChangeRequestBody(
     try {
       return Bytes.wrap(Base64.getDecoder().decode(base64));
     } catch (IllegalArgumentException malformed) {
-      throw ServiceException.invalidField(field + ".contentBase64", "is not base64");
+      throw MusterException.invalidField(field + ".contentBase64", "is not base64");
     }
   }
 
@@ -145,7 +145,7 @@ public record ChangeRequestBody(
       return null;
     }
     if (change.delete != null && change.delete) {
-      throw ServiceException.invalidField(field + ".rollout", "cannot be combined with 'delete'");
+      throw MusterException.invalidField(field + ".rollout", "cannot be combined with 'delete'");
     }
     PlannedRollout rollout = change.rollout;
     RolloutSteps steps =
@@ -155,7 +155,7 @@ public record ChangeRequestBody(
             RolloutSteps::parse);
     if (!steps.endsWithAll()) {
       // The approval covers every step up to the final promotion.
-      throw ServiceException.invalidField(
+      throw MusterException.invalidField(
           field + ".rollout.steps", "must end with 100, for example 5:10m,25:1h,100");
     }
     Selector where =
@@ -172,7 +172,7 @@ public record ChangeRequestBody(
     } catch (LimitExceededException outOfBounds) {
       throw outOfBounds;
     } catch (IllegalArgumentException malformed) {
-      throw ServiceException.invalidField(field, "is invalid: " + malformed.getMessage());
+      throw MusterException.invalidField(field, "is invalid: " + malformed.getMessage());
     }
   }
 

@@ -2,6 +2,8 @@ package dev.muster.protocol.rest.config.review;
 
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.HttpResult;
 import dev.muster.protocol.http.Numbers;
 import dev.muster.protocol.rest.binding.Attribution;
@@ -14,9 +16,7 @@ import dev.muster.protocol.rest.config.NumberedPageParams;
 import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
-import dev.muster.service.ErrorCode;
 import dev.muster.service.RequestLimits;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.review.ChangeRequestQueries;
 import dev.muster.service.config.review.ChangeRequestQueries.RequestDetail;
@@ -162,11 +162,11 @@ public class ChangeRequestResource {
     Call call = by.call();
     RequestRef ref = request.ref();
     if (action == null) {
-      throw ServiceException.invalidParameter(
+      throw MusterException.invalidParameter(
           "action", "must be approve, unapprove, reject, comment, rebase or publish");
     }
     if (force && at != null) {
-      throw ServiceException.invalidParameter("force", "cannot be combined with 'at'");
+      throw MusterException.invalidParameter("force", "cannot be combined with 'at'");
     }
     return switch (action) {
       case "publish" ->
@@ -190,7 +190,7 @@ public class ChangeRequestResource {
   private static long parseNumber(String text) {
     long number = Numbers.whole(text);
     if (number < 1) {
-      throw new ServiceException(
+      throw new MusterException(
           ErrorCode.INVALID_NAME, "A change request number must be a positive integer.");
     }
     return number;
@@ -200,7 +200,7 @@ public class ChangeRequestResource {
     try {
       return OffsetDateTime.parse(text).toInstant();
     } catch (DateTimeException malformed) {
-      throw ServiceException.invalidParameter(
+      throw MusterException.invalidParameter(
           "at", "must be a timestamp with an offset, for example 2027-01-31T06:00:00Z");
     }
   }

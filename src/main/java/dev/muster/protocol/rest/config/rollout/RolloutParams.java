@@ -3,12 +3,12 @@ package dev.muster.protocol.rest.config.rollout;
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.rollout.RolloutPlan.Pace;
 import dev.muster.config.rollout.RolloutSteps;
-import dev.muster.core.LimitExceededException;
-import dev.muster.selector.AddressRange;
-import dev.muster.selector.Selector;
-import dev.muster.service.ServiceException;
+import dev.muster.error.MusterException;
+import dev.muster.format.selector.AddressRange;
+import dev.muster.format.selector.Selector;
 import dev.muster.service.config.rollout.RolloutSpec;
-import dev.muster.subscriber.ClientIdentity;
+import dev.muster.store.core.LimitExceededException;
+import dev.muster.subscription.ClientIdentity;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.util.List;
@@ -82,7 +82,7 @@ public record RolloutParams(
     } catch (LimitExceededException outOfBounds) {
       throw outOfBounds;
     } catch (IllegalArgumentException malformed) {
-      throw ServiceException.invalidParameter(name, "is invalid: " + malformed.getMessage());
+      throw MusterException.invalidParameter(name, "is invalid: " + malformed.getMessage());
     }
   }
 

@@ -5,7 +5,7 @@ import static dev.muster.protocol.rest.binding.CurrentRequest.precondition;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.muster.config.rollout.Audience.Recipient;
-import dev.muster.ledger.Precondition;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.ClientHeaders;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
@@ -21,7 +21,6 @@ import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Deleted;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.config.ItemKey;
 import dev.muster.service.config.ItemWritten;
@@ -29,6 +28,7 @@ import dev.muster.service.config.rollout.RolloutService;
 import dev.muster.service.config.rollout.RolloutService.RolloutDetail;
 import dev.muster.service.config.rollout.RolloutService.RolloutPage;
 import dev.muster.service.config.rollout.RolloutSpec;
+import dev.muster.store.replicated.Precondition;
 import io.smallrye.mutiny.Uni;
 import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.BeanParam;
@@ -126,7 +126,7 @@ public class RolloutResource {
       @BeanParam Attribution by) {
     RolloutSpec spec = params.toSpec();
     if (promote && !spec.isEmpty()) {
-      throw ServiceException.invalidParameter(
+      throw MusterException.invalidParameter(
           "promote", "publishes to all clients and cannot be combined with targeting parameters");
     }
     return promote

@@ -10,7 +10,8 @@ import dev.muster.config.transfer.BundleFormat;
 import dev.muster.config.transfer.ImportOptions;
 import dev.muster.config.transfer.Plan;
 import dev.muster.config.transfer.TransferLimits;
-import dev.muster.ledger.Precondition;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.protocol.http.Bodies;
 import dev.muster.protocol.http.Headers;
 import dev.muster.protocol.http.HttpResult;
@@ -24,13 +25,12 @@ import dev.muster.protocol.rest.binding.ReadParams;
 import dev.muster.protocol.rest.openapi.RawBody;
 import dev.muster.protocol.rest.openapi.Statuses;
 import dev.muster.service.Action;
-import dev.muster.service.ErrorCode;
-import dev.muster.service.ServiceException;
 import dev.muster.service.Versioned;
 import dev.muster.service.Workers;
 import dev.muster.service.config.transfer.Transfer;
 import dev.muster.service.config.transfer.TransferOptions;
 import dev.muster.service.config.transfer.TransferService;
+import dev.muster.store.replicated.Precondition;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.buffer.Buffer;
 import jakarta.ws.rs.BeanParam;
@@ -87,7 +87,7 @@ public class TransferResource {
     public TransferOptions options() {
       Precondition precondition = precondition();
       if (precondition instanceof Precondition.Absent) {
-        throw new ServiceException(
+        throw new MusterException(
             ErrorCode.INVALID_HEADER,
             "If-None-Match is not supported here. Send If-Match with the ETag of a dry run.");
       }
@@ -129,7 +129,7 @@ public class TransferResource {
       try {
         return Charset.forName(charset);
       } catch (IllegalArgumentException unknown) {
-        throw ServiceException.invalidParameter(
+        throw MusterException.invalidParameter(
             "charset", "must be a charset name, such as ISO-8859-1 or GBK");
       }
     }

@@ -69,12 +69,12 @@ class CanaryDeliveryTest extends EffectiveRequests {
     Http.await(
         "the delivery is recorded",
         () ->
-            Deliveries.of(ledger.local(), namespace, ITEM, revision).stream()
+            Deliveries.of(store.local(), namespace, ITEM, revision).stream()
                 .anyMatch(delivery -> delivery.client().equals(client)));
   }
 
   private long canaryRevision() {
-    return Rollouts.find(ledger.local(), namespace, ITEM).revision();
+    return Rollouts.find(store.local(), namespace, ITEM).revision();
   }
 
   private Socket stream(String target, String client) throws IOException {
@@ -136,9 +136,9 @@ class CanaryDeliveryTest extends EffectiveRequests {
     awaitDelivery("canary", canaryRevision());
     assertEquals(
         Deliveries.Result.FAILED,
-        Deliveries.of(ledger.local(), namespace, ITEM, canaryRevision()).get(0).result());
+        Deliveries.of(store.local(), namespace, ITEM, canaryRevision()).get(0).result());
     everyDeliveryIsNoted();
-    assertEquals(List.of(), Deliveries.recipients(ledger.local(), namespace, "application.yml"));
+    assertEquals(List.of(), Deliveries.recipients(store.local(), namespace, "application.yml"));
   }
 
   @Test

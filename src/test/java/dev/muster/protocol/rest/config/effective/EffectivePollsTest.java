@@ -50,7 +50,7 @@ class EffectivePollsTest extends EffectiveRequests {
     put("shared/other.yaml", "db: 2");
     given().delete(Http.item(namespace, "shared/other.yaml")).then().statusCode(200);
     // Each poll watches the items and the namespace settings.
-    Http.await("parked again", () -> ledger.parked() == 2 * 20);
+    Http.await("parked again", () -> store.parked() == 2 * 20);
     assertEquals(20, watchers.count());
     assertEquals(etag, get("checkout", "?profile=prod").statusCode(200).extract().header("ETag"));
     put("shared/db.yaml", "db: 2");
@@ -60,7 +60,7 @@ class EffectivePollsTest extends EffectiveRequests {
       assertTrue(answer.body().contains("\"value\":\"2\""), answer.body());
       assertEquals("wait=50", answer.headers().firstValue("Preference-Applied").orElseThrow());
     }
-    assertEquals(0, ledger.parked());
+    assertEquals(0, store.parked());
   }
 
   @Test

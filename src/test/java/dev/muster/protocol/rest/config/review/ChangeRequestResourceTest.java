@@ -10,11 +10,11 @@ import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.muster.core.Change;
-import dev.muster.core.Command;
-import dev.muster.ledger.Ledger;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.TokensOnly;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.replicated.ReplicatedStore;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
@@ -46,7 +46,7 @@ class ChangeRequestResourceTest {
   @ConfigProperty(name = "muster.data.dir")
   Path data;
 
-  @Inject Ledger ledger;
+  @Inject ReplicatedStore store;
 
   private String admin = "";
   private String namespace = "";
@@ -405,7 +405,7 @@ class ChangeRequestResourceTest {
     request(ann, other);
     Map<String, String> missed = Map.of("version", "1", "missed", "it has 0 of 1 approvals");
     var path = dev.muster.config.review.ChangeRequest.of(own, 3);
-    ledger // as the leader does
+    store // as the leader does
         .submit(
             new Command.Transact(
                 List.of(), List.of(new Change.SetAttributes(path, Change.attributes(missed)))))

@@ -1,0 +1,229 @@
+package dev.muster.boot;
+
+import dev.muster.audit.Journal;
+import dev.muster.audit.Outbox;
+import dev.muster.boot.observe.LeaseMeters;
+import dev.muster.config.history.EvictingStore;
+import dev.muster.config.history.HistoryReaper;
+import dev.muster.config.review.ScheduledRequests;
+import dev.muster.config.rollout.RolloutProgress;
+import dev.muster.config.secret.MasterKeys;
+import dev.muster.config.secret.Rewrapping;
+import dev.muster.config.secret.Secrets;
+import dev.muster.coordination.sync.Successions;
+import dev.muster.discovery.CriticalReaper;
+import dev.muster.discovery.InstanceKey;
+import dev.muster.discovery.Leases;
+import dev.muster.discovery.OverrideReaper;
+import dev.muster.discovery.Verdicts;
+import dev.muster.service.agent.NodeCheckPropagation;
+import dev.muster.service.config.rollout.RegisteredInstances;
+import dev.muster.service.kv.SessionReaper;
+import dev.muster.service.znode.EnsembleConfig;
+import dev.muster.service.znode.ZnodeSessions;
+import dev.muster.store.core.Limits;
+import dev.muster.store.leader.HeartbeatRelay;
+import dev.muster.store.leader.Heartbeats;
+import dev.muster.store.leader.LeaderTasks;
+import dev.muster.store.leader.NodeReaper;
+import dev.muster.store.leader.ReportingStore;
+import dev.muster.store.leader.SessionExpiry;
+import dev.muster.store.memory.Heap;
+import dev.muster.store.raft.DataDirectory;
+import dev.muster.store.raft.RaftConfig;
+import dev.muster.store.raft.RaftStore;
+import dev.muster.store.raft.log.LogOptions;
+import dev.muster.store.replicated.ClusterMembership;
+import dev.muster.store.replicated.Peers;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.StoreListener;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.quarkus.runtime.Quarkus;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Disposes;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.Produces;
+import jakarta.enterprise.inject.Typed;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.eclipse.microprofile.config.ConfigProvider;
+import org.jboss.logging.Logger;
+
+/** Makes the replicated log, what the leader does unasked, and the way of heartbeats to it. */
+class StoreProducer {
+  private static final Logger LOG = Logger.getLogger("muster");
+
+  /** Lets a node respond to the request for its own removal before it exits. */
+  private static final long EXIT_DELAY_SECONDS = 2;
+
+  /** This node of the cluster: its ledger and its duties, which begin and end together. */
+  static final class ClusterNode {
+    final RaftStore raftStore;
+    final EvictingStore store;
+    final ReportingStore taskStore;
+    final HeartbeatRelay heartbeats;
+    final Leases leases;
+    final LeaderTasks leaderTasks;
+
+    ClusterNode(
+        RaftStore raft,
+        MusterConfig.ZooKeeper zookeeper,
+        MasterKeys masterKeys,
+        Supplier<Journal> journal) {
+      this.raftStore = raft;
+      this.store = new EvictingStore(raft, ForkJoinPool.commonPool());
+      this.taskStore = new ReportingStore(store, System::nanoTime);
+      ReplicatedStore raftStore = taskStore;
+      this.leases =
+          new Leases(
+              raftStore,
+              new Verdicts(raftStore, System::currentTimeMillis),
+              System::currentTimeMillis);
+      SessionExpiry expiry =
+          new SessionExpiry(raftStore, leases, ZnodeSessions.expiryGranularity(zookeeper.tick()));
+      this.heartbeats = new HeartbeatRelay(raft, raft.peers(), expiry);
+      this.leaderTasks =
+          new LeaderTasks(
+              raftStore,
+              List.of(
+                  leases, // before what tells it of sessions
+                  expiry,
+                  new Successions(raftStore),
+                  new SessionReaper(raftStore),
+                  new NodeCheckPropagation(raftStore),
+                  new EnsembleConfig(raftStore, () -> raftStore.status().members()),
+                  new CriticalReaper(raftStore, System::currentTimeMillis),
+                  new OverrideReaper(raftStore),
+                  new NodeReaper(
+                      raftStore,
+                      path -> path.isAtOrUnder(InstanceKey.SERVICES),
+                      zookeeper.containerGrace().toMillis(),
+                      System::currentTimeMillis),
+                  new HistoryReaper(raftStore, System::currentTimeMillis),
+                  new RolloutProgress(
+                      raftStore,
+                      new RegisteredInstances(),
+                      System::currentTimeMillis,
+                      attempt -> {
+                        var unused = journal.get().record(attempt); // it logs what fails
+                      }),
+                  new Rewrapping(raftStore, masterKeys),
+                  new ScheduledRequests(
+                      raftStore,
+                      new Secrets(masterKeys),
+                      System::currentTimeMillis,
+                      () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime())),
+                  new Outbox(raftStore, acts -> journal.get().keep(acts)))); // after what fills it
+      heartbeats.start();
+      leaderTasks.start();
+    }
+
+    void close() {
+      leaderTasks.close();
+      raftStore.close();
+    }
+  }
+
+  @Produces
+  @Singleton
+  ClusterNode node(
+      MusterConfig config,
+      StoreListener listener,
+      MeterRegistry registry,
+      MasterKeys masterKeys,
+      Instance<Journal> journal) { // which is made after this, and needs it
+    RaftConfig raft;
+    try {
+      raft = ClusterMembers.raftConfig(config);
+    } catch (IllegalArgumentException wrong) {
+      throw StartFailures.wrongConfiguration(wrong);
+    }
+    Duration containerGrace = config.zookeeper().containerGrace();
+    if (containerGrace.isNegative()) {
+      throw StartFailures.wrongConfiguration(
+          new IllegalArgumentException(
+              "muster.zookeeper.container-grace must not be negative, but is " + containerGrace));
+    }
+    long capacityBytes = config.data().capacityBytes().orElse(Heap.DATA_BYTES);
+    if (capacityBytes < Limits.DATA_BUDGET_BYTES_MIN
+        || capacityBytes > Runtime.getRuntime().maxMemory()) {
+      throw StartFailures.wrongConfiguration(
+          new IllegalArgumentException(
+              "muster.data.capacity-bytes must be between 1 MiB and the heap size, but is "
+                  + capacityBytes));
+    }
+    Exposure.of(ConfigProvider.getConfig(), config); // before it takes part in anything
+    Exposure.ofMembers(raft, config);
+    FreePorts.checkHttp(ConfigProvider.getConfig());
+    FreePorts.checkRaft(raft);
+    LOG.infof(
+        "%s: data in %s, %s",
+        raft.raftId(),
+        raft.directory().toAbsolutePath(),
+        raft.hasClusterPort() ? "members " + raft.members() : "single-node cluster");
+    try {
+      DataDirectory.create(config.data().dir());
+      ClusterNode node =
+          new ClusterNode(
+              RaftStore.start(
+                  raft,
+                  LogOptions.defaults().withFsyncListener(listener::forced),
+                  config.request().timeout(),
+                  listener,
+                  new ProcessHalt(),
+                  capacityBytes),
+              config.zookeeper(),
+              masterKeys,
+              journal::get);
+      LeaseMeters.gauges(registry, node.leases);
+      CapacityMeters.register(registry, node.store, node.taskStore);
+      var unused = node.raftStore.removed().thenRun(StoreProducer::exitAfterRemoval);
+      return node;
+    } catch (Exception failed) {
+      throw StartFailures.ofNode(
+          failed, raft.directory().toAbsolutePath(), raft.bindAddress() + ":" + raft.port());
+    }
+  }
+
+  private static void exitAfterRemoval() {
+    LOG.info("This node was removed from the cluster and is shutting down");
+    CompletableFuture.delayedExecutor(EXIT_DELAY_SECONDS, TimeUnit.SECONDS)
+        .execute(() -> Quarkus.asyncExit(0));
+  }
+
+  void close(@Disposes ClusterNode node) {
+    node.close();
+  }
+
+  @Produces
+  @Singleton
+  @Typed(ReplicatedStore.class)
+  ReplicatedStore store(ClusterNode node) {
+    return node.store;
+  }
+
+  @Produces
+  @ApplicationScoped
+  ClusterMembership membership(ClusterNode node) {
+    return node.raftStore.membership();
+  }
+
+  @Produces
+  @Singleton
+  @Typed(Peers.class)
+  Peers peers(ClusterNode node) {
+    return node.raftStore.peers();
+  }
+
+  @Produces
+  @Singleton
+  @Typed(Heartbeats.class)
+  HeartbeatRelay heartbeats(ClusterNode node) {
+    return node.heartbeats;
+  }
+}

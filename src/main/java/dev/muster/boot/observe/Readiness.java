@@ -1,0 +1,59 @@
+package dev.muster.boot.observe;
+
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ClusterStatus;
+import dev.muster.store.replicated.ReplicatedStore;
+import io.smallrye.health.api.AsyncHealthCheck;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import org.eclipse.microprofile.health.HealthCheckResponse;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ready: a leader is known, this node has nearly caught up, and a linearizable read just now came
+ * through a majority. A node that is cut off with a leader it cannot reach any more is not ready,
+ * though it does not know it yet. Nor is a new cluster whose leader has not enabled its features.
+ */
+@Singleton
+@org.eclipse.microprofile.health.Readiness
+public class Readiness implements AsyncHealthCheck {
+  /** Shorter than the usual timeout of a probe. */
+  static final Duration PROOF_TIMEOUT = Duration.ofMillis(800);
+
+  private final ReplicatedStore store;
+
+  Readiness(ReplicatedStore store) {
+    this.store = store;
+  }
+
+  @Override
+  public Uni<HealthCheckResponse> call() {
+    ClusterStatus status = store.status();
+    if (!status.ready()) {
+      return Uni.createFrom().item(answer(null));
+    }
+    return Uni.createFrom()
+        .completionStage(store::linearizable)
+        .ifNoItem()
+        .after(PROOF_TIMEOUT)
+        .fail()
+        .onFailure()
+        .recoverWithNull()
+        .map(this::answer);
+  }
+
+  private HealthCheckResponse answer(@Nullable State proof) {
+    ClusterStatus status = store.status();
+    return HealthCheckResponse.named("cluster")
+        .status(proof != null && proof.settings().has(Feature.BASELINE))
+        .withData("node", status.node())
+        .withData("leader", status.leader() == null ? "none known" : status.leader())
+        .withData("term", status.term())
+        .withData("applied", status.appliedPosition())
+        .withData("lag", Math.max(0, status.commitPosition() - status.appliedPosition()))
+        .withData("revision", store.local().revision())
+        .build();
+  }
+}

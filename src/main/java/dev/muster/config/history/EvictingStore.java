@@ -1,0 +1,108 @@
+package dev.muster.config.history;
+
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Refusal;
+import dev.muster.store.core.Reply;
+import dev.muster.store.replicated.Cost;
+import dev.muster.store.replicated.ForwardingStore;
+import dev.muster.store.replicated.ReplicatedStore;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Keeps history from crowding out live data. Any transaction can start a {@link HistoryEviction} in
+ * the background. One that publishes a release also waits for it when the cluster is almost full,
+ * so history cannot grow faster than it is evicted.
+ *
+ * <p>Other commands are never delayed or repeated, because their callers may rely on their order.
+ */
+public final class EvictingStore extends ForwardingStore {
+  /** Above this percentage of the capacity, publications wait. The rest is left to other writes. */
+  private static final int WAIT_PERCENT = 95;
+
+  /** Concurrent writers can take the space that an eviction has freed. */
+  private static final int ATTEMPTS_MAX = 16;
+
+  private final HistoryEviction eviction;
+  private final AtomicLong publishingBytes = new AtomicLong();
+
+  /**
+   * Decorates a ledger.
+   *
+   * @param executor runs the scans of all histories
+   */
+  public EvictingStore(ReplicatedStore delegate, Executor executor) {
+    super(delegate);
+    this.eviction = new HistoryEviction(delegate, executor);
+  }
+
+  /** Returns how many histories this node has removed or shortened. */
+  public long evictions() {
+    return eviction.evictions();
+  }
+
+  @Override
+  public CompletableFuture<Applied> propose(Command command) {
+    if (!(command instanceof Command.Transact transaction)) {
+      return super.propose(command);
+    }
+    long growth =
+        transaction.changes().stream().anyMatch(Releases::isPublishedBy) ? growth(transaction) : 0;
+    if (growth == 0) {
+      return submitAndEvict(transaction);
+    }
+    Limits.check(transaction);
+    long projected = local().tree().root().subtreeBytes() + publishingBytes.addAndGet(growth);
+    CompletableFuture<Void> space =
+        projected > eviction.percentOfCapacity(WAIT_PERCENT)
+            ? eviction.run(publishingBytes.get(), false)
+            : CompletableFuture.completedFuture(null);
+    return space
+        .thenCompose(ready -> publish(transaction, ATTEMPTS_MAX))
+        .whenComplete(
+            (applied, failure) -> {
+              var unused = eviction.run(publishingBytes.addAndGet(-growth), false);
+            });
+  }
+
+  private CompletableFuture<Applied> submitAndEvict(Command.Transact transaction) {
+    return super.propose(transaction)
+        .thenApply(
+            applied -> {
+              boolean full = isFull(applied);
+              var unused = eviction.run(full ? growth(transaction) : 0, full);
+              return applied;
+            });
+  }
+
+  /** Submits a publication, and again after a rejection if history has changed since. */
+  private CompletableFuture<Applied> publish(Command.Transact transaction, int attempts) {
+    long revision = HistoryEviction.revision(local());
+    return super.propose(transaction)
+        .thenCompose(
+            applied -> {
+              if (!isFull(applied) || attempts == 1) {
+                return CompletableFuture.completedFuture(applied);
+              }
+              return eviction
+                  .run(publishingBytes.get(), true)
+                  .thenCompose(
+                      evicted ->
+                          HistoryEviction.revision(local()) == revision
+                              ? CompletableFuture.completedFuture(applied)
+                              : publish(transaction, attempts - 1));
+            });
+  }
+
+  /** Returns the space to free for a transaction, which is none if it can never fit. */
+  private long growth(Command.Transact transaction) {
+    long bytes = Cost.of(transaction, local().tree()).growthBytes();
+    return bytes > capacityBytes() ? 0 : bytes;
+  }
+
+  private static boolean isFull(Applied applied) {
+    return applied.reply() instanceof Reply.Refused refused && refused.why() == Refusal.DATA_BUDGET;
+  }
+}

@@ -1,0 +1,134 @@
+package dev.muster.coordination.sync;
+
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Event;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.ClusterStatus;
+import dev.muster.store.replicated.Disk;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.watch.Changes;
+import dev.muster.store.watch.Scope;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A ledger whose commands happen only while fences hold. A service that works over it is fenced in
+ * all that it writes, attempts after the first among them, and knows nothing of it. A command
+ * behind a stale token fails with {@link dev.muster.error.MusterException}.
+ */
+public final class FencedStore implements ReplicatedStore {
+  private final ReplicatedStore store;
+  private final List<Fence> fences;
+
+  public FencedStore(ReplicatedStore store, List<Fence> fences) {
+    this.store = store;
+    this.fences = List.copyOf(fences);
+  }
+
+  /**
+   * Puts a command through the log behind the fences.
+   *
+   * @throws IllegalArgumentException if it is of a kind that takes no guards
+   */
+  @Override
+  public CompletableFuture<Applied> propose(Command command) {
+    List<Guard> guards;
+    try {
+      guards = Fences.guards(store.local(), fences);
+    } catch (RuntimeException stale) { // or just granted, and not known to this node yet
+      return store
+          .linearizable()
+          .thenCompose(fresh -> carryOut(command, Fences.guards(fresh, fences)));
+    }
+    return carryOut(command, guards);
+  }
+
+  private CompletableFuture<Applied> carryOut(Command command, List<Guard> guards) {
+    return store
+        .propose(behind(guards, command))
+        .thenApply(outcome -> new Applied(unfenced(outcome.reply()), outcome.state()));
+  }
+
+  private static Command behind(List<Guard> fences, Command command) {
+    List<Guard> guards = new ArrayList<>(fences);
+    if (command instanceof Command.Transact transact) {
+      guards.addAll(transact.guards());
+      return new Command.Transact(guards, transact.changes());
+    }
+    if (command instanceof Command.CloseSessions close) {
+      guards.addAll(close.guards());
+      return new Command.CloseSessions(guards, close.ids());
+    }
+    throw new IllegalArgumentException(
+        "Fencing is not supported for " + command.getClass().getSimpleName());
+  }
+
+  /** The reply as if there were no fences; if it was one of them that refused, that is told. */
+  private Reply unfenced(Reply reply) {
+    if (!(reply instanceof Reply.Refused refused)) {
+      return reply;
+    }
+    if (refused.index() < fences.size()) {
+      Fence stale = fences.get(refused.index());
+      throw Fences.stale(stale.key(), stale.token(), null);
+    }
+    return new Reply.Refused(
+        refused.why(),
+        refused.index() - fences.size(),
+        refused.detail(),
+        refused.actual(),
+        refused.revision());
+  }
+
+  @Override
+  public State local() {
+    return store.local();
+  }
+
+  /** Refused as well: what is found to be as wished already is an answer for who holds it. */
+  @Override
+  public CompletableFuture<State> linearizable() {
+    return store
+        .linearizable()
+        .thenApply(
+            fresh -> {
+              var unused = Fences.guards(fresh, fences); // throws where one is stale
+              return fresh;
+            });
+  }
+
+  @Override
+  public CompletableFuture<State> at(long revision) {
+    return store.at(revision);
+  }
+
+  @Override
+  public CompletableFuture<Changes> changes(Scope scope, Path path, long afterRevision) {
+    return store.changes(scope, path, afterRevision);
+  }
+
+  @Override
+  public List<Event> events(long revision) {
+    return store.events(revision);
+  }
+
+  @Override
+  public int parked() {
+    return store.parked();
+  }
+
+  @Override
+  public ClusterStatus status() {
+    return store.status();
+  }
+
+  @Override
+  public @Nullable Disk disk() {
+    return store.disk();
+  }
+}

@@ -1,0 +1,55 @@
+package dev.muster.discovery.health.check;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.muster.discovery.InvalidInstanceException;
+import dev.muster.store.core.Bytes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+
+/** Masks the header values of HTTP checks, which often hold credentials. */
+public final class CheckHeaders {
+  private static final String MASK = "<redacted>";
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private CheckHeaders() {}
+
+  /** Returns a stored instance with every header value and request body masked. */
+  public static Bytes mask(Bytes stored) {
+    try {
+      JsonNode instance = JSON.readTree(stored.array());
+      for (JsonNode check : instance.path(StoredChecks.FIELD)) {
+        check.path("headers").properties().forEach(header -> header.setValue(new TextNode(MASK)));
+        if (check instanceof ObjectNode fields && fields.has("body")) {
+          fields.put("body", MASK);
+        }
+      }
+      return Bytes.wrap(JSON.writeValueAsBytes(instance));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Rejects checks copied from a masked response, which would overwrite the real values.
+   *
+   * @throws InvalidInstanceException if a header value is the mask
+   */
+  public static List<CheckSpec> requireUnmasked(List<CheckSpec> checks) {
+    for (int i = 0; i < checks.size(); i++) {
+      if (checks.get(i) instanceof CheckSpec.Http http && http.headers().containsValue(MASK)) {
+        throw new InvalidInstanceException(
+            "checks[" + i + "].headers",
+            "contains the placeholder " + MASK + "; send the real value");
+      }
+      if (checks.get(i) instanceof CheckSpec.Http http && MASK.equals(http.body())) {
+        throw new InvalidInstanceException(
+            "checks[" + i + "].body", "is the placeholder " + MASK + "; send the real value");
+      }
+    }
+    return checks;
+  }
+}

@@ -1,0 +1,60 @@
+package dev.muster.format.selector;
+
+import java.math.BigDecimal;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What labels are compared by: a decimal number such as {@code -0.5}, or a version such as {@code
+ * 1.10.2}, which is told by its second dot. If one of two is a version, both are compared part by
+ * part: {@code 1.9.0 < 1.10}.
+ */
+record Quantity(String text) implements Comparable<Quantity> {
+  /** No label that is longer is one: the time to read it grows with its length. */
+  private static final int LENGTH_MAX = 32;
+
+  private static final Pattern NUMBER = Pattern.compile("-?[0-9]+(\\.[0-9]+)?");
+  private static final Pattern VERSION = Pattern.compile("[0-9]+(\\.[0-9]+){2,}");
+  private static final Pattern DOT = Pattern.compile("\\.");
+
+  /** Nothing if the text is neither. */
+  static @Nullable Quantity of(String text) {
+    return text.length() <= LENGTH_MAX
+            && (NUMBER.matcher(text).matches() || VERSION.matcher(text).matches())
+        ? new Quantity(text)
+        : null;
+  }
+
+  /** By their amounts: {@code 1.0} and {@code 1} are two texts for the same. */
+  @Override
+  public int compareTo(Quantity other) {
+    if (isNumber() && other.isNumber()) {
+      return new BigDecimal(text).compareTo(new BigDecimal(other.text));
+    }
+    return compareAsVersion(other);
+  }
+
+  /** Compares part by part even if both have a single dot, so that {@code 1.9 < 1.10}. */
+  int compareAsVersion(Quantity other) {
+    if (text.startsWith("-") != other.text.startsWith("-")) {
+      return text.startsWith("-") ? -1 : 1; // no version has a sign
+    }
+    String[] mine = DOT.split(text);
+    String[] theirs = DOT.split(other.text);
+    for (int i = 0; i < Math.max(mine.length, theirs.length); i++) {
+      int order = part(mine, i).compareTo(part(theirs, i));
+      if (order != 0) {
+        return order;
+      }
+    }
+    return 0;
+  }
+
+  private boolean isNumber() {
+    return !VERSION.matcher(text).matches();
+  }
+
+  private static BigDecimal part(String[] parts, int at) {
+    return at < parts.length ? new BigDecimal(parts[at]) : BigDecimal.ZERO;
+  }
+}

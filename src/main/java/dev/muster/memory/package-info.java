@@ -1,5 +1,0 @@
-/** How a node divides its heap. The state machine must not depend on this. */
-@NullMarked
-package dev.muster.memory;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The replicated member list, the rules for changing it, and forwarding changes to the leader. */
-@NullMarked
-package dev.muster.raft.membership;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Sessions, which own ephemeral nodes, instances and locks. */
-@NullMarked
-package dev.muster.session;
-
-import org.jspecify.annotations.NullMarked;

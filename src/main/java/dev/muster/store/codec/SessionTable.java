@@ -1,0 +1,64 @@
+package dev.muster.store.codec;
+
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Session;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.pcollections.PSortedMap;
+import org.pcollections.PSortedSet;
+
+/**
+ * Joins a snapshot's sessions with their ephemeral nodes, which follow in an unrelated order. Uses
+ * primitive arrays: with a million sessions, maps of objects spend most of a restart on cache
+ * misses and garbage collection.
+ */
+final class SessionTable {
+  private static final int NONE = -1;
+
+  private final List<Session> sessions;
+  private final long[] ids;
+  private final List<Path> paths = new ArrayList<>();
+
+  /** For each session, the index of its last path. */
+  private final int[] last;
+
+  /** For each path, the index of the same session's previous one. */
+  private int[] previous = new int[16];
+
+  /** Takes sessions that are sorted by id. */
+  SessionTable(List<Session> sessions) {
+    this.sessions = sessions;
+    this.ids = sessions.stream().mapToLong(Session::id).toArray();
+    this.last = new int[ids.length];
+    Arrays.fill(last, NONE);
+  }
+
+  /** Adds a node to its session. Returns false if there is no such session. */
+  boolean own(long session, Path path) {
+    int index = Arrays.binarySearch(ids, session);
+    if (index < 0) {
+      return false;
+    }
+    if (paths.size() == previous.length) {
+      previous = Arrays.copyOf(previous, 2 * previous.length);
+    }
+    previous[paths.size()] = last[index];
+    last[index] = paths.size();
+    paths.add(path);
+    return true;
+  }
+
+  PSortedMap<Long, Session> toMap() {
+    SortedRun<Long, Session> run = SortedRun.start(ids.length);
+    for (int index = 0; index < ids.length; index++) {
+      Session session = sessions.get(index);
+      PSortedSet<Path> owned = session.ephemerals();
+      for (int path = last[index]; path != NONE; path = previous[path]) {
+        owned = owned.plus(paths.get(path));
+      }
+      run.add(ids[index], session.owningAll(owned));
+    }
+    return run.toMap();
+  }
+}

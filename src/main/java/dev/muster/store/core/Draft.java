@@ -1,0 +1,430 @@
+package dev.muster.store.core;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
+/**
+ * One command's work on top of a state: sealed into the next state, or dropped as if it had never
+ * been. The methods are the rules of the tree; each answers a refusal or makes its change. Not for
+ * use by several threads.
+ */
+public final class Draft {
+  private final State base;
+  private final long revision;
+  private final long timeMillis;
+  private Tree tree;
+  private PSortedMap<Long, Session> sessions;
+  private Settings settings;
+  private final List<Event> events = new ArrayList<>();
+  private final List<Path> outcomes = new ArrayList<>();
+
+  /** What additions came to, by the index of their outcome. */
+  private final SortedMap<Integer, Long> sums = new TreeMap<>();
+
+  private long deletedNodes;
+
+  Draft(State base) {
+    this.base = base;
+    this.revision = base.revision() + 1;
+    this.timeMillis = base.timeMillis();
+    this.tree = base.tree();
+    this.sessions = base.sessions();
+    this.settings = base.settings();
+  }
+
+  public Tree tree() {
+    return tree;
+  }
+
+  public @Nullable Node find(Path path) {
+    return tree.find(path);
+  }
+
+  public @Nullable Session session(long id) {
+    return sessions.get(id);
+  }
+
+  public Settings settings() {
+    return settings;
+  }
+
+  // ---- the tree
+
+  Reply.@Nullable Refused create(Change.Create create) {
+    if (create.path().isRoot()) {
+      return Reply.Refused.of(Refusal.ROOT, "the root exists and cannot be created");
+    }
+    Path parentPath = create.path().parent();
+    Node parent = find(parentPath);
+    if (parent == null) {
+      return Reply.Refused.of(Refusal.NO_PARENT, parentPath + " does not exist");
+    }
+    if (parent.stat().life().isEphemeral()) {
+      return Reply.Refused.of(
+          Refusal.EPHEMERAL_PARENT, parentPath + " is ephemeral and cannot have children");
+    }
+    Path path = create.path();
+    if (create.sequential()) {
+      String name =
+          path.name() + String.format(Locale.ROOT, "%010d", parent.stat().childrenCreated());
+      path = parentPath.trustedChild(name);
+      int bytes = Limits.utf8Length(path.toString());
+      if (bytes > Limits.PATH_BYTES_MAX) {
+        return Reply.Refused.of(
+            Refusal.PATH_TOO_LONG,
+            "with its suffix, path.bytes would be " + bytes + "; at most " + Limits.PATH_BYTES_MAX);
+      }
+    }
+    if (path.name().isEmpty()) {
+      return Reply.Refused.of(Refusal.NO_NODE, "a node has a name: " + path);
+    }
+    Node present = parent.child(path.name());
+    if (present != null) {
+      return Reply.Refused.of(
+          Refusal.NODE_EXISTS, path + " exists", present.stat().modifiedRevision());
+    }
+    Node node =
+        Node.leaf(
+            create.data(), create.attributes(), Stat.created(revision, timeMillis, create.life()));
+    Reply.@Nullable Refused refused = checkBudget(Node.weightAsChild(path.name(), node));
+    if (refused == null && create.life() instanceof Life.Ephemeral ephemeral) {
+      refused = own(ephemeral.session(), path);
+    }
+    if (refused != null) {
+      return refused;
+    }
+    replace(path, node, Event.Type.CREATED);
+    outcomes.add(path);
+    return null;
+  }
+
+  Reply.@Nullable Refused ensure(Path path, Life life) {
+    for (int depth = 1; depth <= path.depth(); depth++) {
+      Path step = path.ancestor(depth);
+      if (find(step) == null) {
+        Reply.@Nullable Refused refused =
+            create(new Change.Create(step, Bytes.EMPTY, TreePMap.empty(), life, false));
+        if (refused != null) {
+          return refused;
+        }
+        outcomes.remove(outcomes.size() - 1); // the whole Ensure has one outcome
+      }
+    }
+    outcomes.add(path);
+    return null;
+  }
+
+  /** Sets data, attributes or both; what is absent stays. */
+  Reply.@Nullable Refused set(
+      Path path, @Nullable Bytes data, @Nullable PSortedMap<String, String> attributes) {
+    Node node = find(path);
+    if (node == null) {
+      return Reply.Refused.of(Refusal.NO_NODE, path + " does not exist");
+    }
+    Stat stat = node.stat();
+    if (data != null) {
+      stat = stat.dataSet(revision, timeMillis);
+    }
+    if (attributes != null && (data == null || !attributes.equals(node.attributes()))) {
+      stat = stat.attributesSet(revision, timeMillis);
+    }
+    Node changed =
+        node.withContent(
+            data == null ? node.data() : data,
+            attributes == null ? node.attributes() : attributes,
+            stat);
+    Reply.@Nullable Refused refused = checkBudget(changed.subtreeBytes() - node.subtreeBytes());
+    if (refused != null) {
+      return refused;
+    }
+    replace(path, changed, data == null ? Event.Type.ATTRIBUTES_CHANGED : Event.Type.DATA_CHANGED);
+    outcomes.add(path);
+    return null;
+  }
+
+  Reply.@Nullable Refused add(Path path, long delta) {
+    Node node = find(path);
+    long sum = delta;
+    Reply.@Nullable Refused refused = null;
+    if (node == null) {
+      refused = create(Change.Create.persistent(path, number(delta)));
+    } else {
+      Long number = number(node.data());
+      if (number == null) {
+        return Reply.Refused.of(
+            Refusal.NOT_A_NUMBER, "the data of " + path + " is no whole number");
+      }
+      sum = number + delta;
+      if (delta < 0 ? sum > number : sum < number) {
+        return Reply.Refused.of(
+            Refusal.NUMBER_OVERFLOW,
+            path + " is " + number + "; adding " + delta + " would leave the 64 bits that it has",
+            number);
+      }
+      if (delta == 0) {
+        outcomes.add(path);
+      } else {
+        refused = set(path, number(sum), null);
+      }
+    }
+    if (refused == null) {
+      sums.put(outcomes.size() - 1, sum);
+    }
+    return refused;
+  }
+
+  private static Bytes number(long number) {
+    return Bytes.utf8(Long.toString(number));
+  }
+
+  /** Absent if the data is none. */
+  private static @Nullable Long number(Bytes data) {
+    String text = data.utf8();
+    try {
+      long number = Long.parseLong(text);
+      // Java's versions differ in which characters are digits; in how they write them they do not.
+      return Long.toString(number).equals(text) ? number : null;
+    } catch (NumberFormatException none) {
+      return null;
+    }
+  }
+
+  Reply.@Nullable Refused protect(Path path, Acl acl) {
+    Node node = find(path);
+    if (node == null) {
+      return Reply.Refused.of(Refusal.NO_NODE, path + " does not exist");
+    }
+    PSortedMap<String, String> attributes =
+        acl.equals(Acl.OPEN)
+            ? node.attributes().minus(Acl.ATTRIBUTE)
+            : node.attributes().plus(Acl.ATTRIBUTE, acl.toString());
+    Node changed = node.withContent(node.data(), attributes, node.stat().aclSet(revision));
+    Reply.@Nullable Refused refused = checkBudget(changed.subtreeBytes() - node.subtreeBytes());
+    if (refused != null) {
+      return refused;
+    }
+    replace(path, changed, Event.Type.ATTRIBUTES_CHANGED);
+    outcomes.add(path);
+    return null;
+  }
+
+  Reply.@Nullable Refused require(Guard guard, Path path) {
+    Reply.@Nullable Refused refused = guard.check(this);
+    outcomes.add(path);
+    return refused;
+  }
+
+  Reply.@Nullable Refused delete(Path path) {
+    Node node = find(path);
+    if (node != null && !path.isRoot() && !node.children().isEmpty()) {
+      return Reply.Refused.of(
+          Refusal.NOT_EMPTY, path + " has " + node.children().size() + " children");
+    }
+    return deleteAll(path); // as many as a transaction has changes
+  }
+
+  Reply.@Nullable Refused deleteSubtree(Path path) {
+    Node node = path.isRoot() ? null : find(path);
+    long deletedAfter = deletedNodes + (node == null ? 0 : node.subtreeNodes());
+    if (deletedAfter > Limits.SUBTREE_DELETE_NODES_MAX) {
+      return Reply.Refused.of(
+          Refusal.SUBTREE_TOO_LARGE,
+          path
+              + " would make it "
+              + deletedAfter
+              + " nodes deleted at once; at most "
+              + Limits.SUBTREE_DELETE_NODES_MAX
+              + " are: delete its parts first",
+          deletedAfter);
+    }
+    deletedNodes = deletedAfter;
+    return deleteAll(path);
+  }
+
+  private Reply.@Nullable Refused deleteAll(Path path) {
+    if (path.isRoot()) {
+      return Reply.Refused.of(Refusal.ROOT, "the root cannot be deleted");
+    }
+    Node node = find(path);
+    if (node == null) {
+      return Reply.Refused.of(Refusal.NO_NODE, path + " does not exist");
+    }
+    remove(path, node);
+    outcomes.add(path);
+    return null;
+  }
+
+  /** Children first, so that a watcher never sees a node whose parent is gone. */
+  private void remove(Path path, Node node) {
+    for (Map.Entry<String, Node> child : node.children().entrySet()) {
+      remove(path.trustedChild(child.getKey()), child.getValue());
+    }
+    Node last = find(path);
+    if (last == null) {
+      throw new IllegalStateException("lost " + path + " while deleting it");
+    }
+    if (last.stat().life() instanceof Life.Ephemeral ephemeral) {
+      Session owner = sessions.get(ephemeral.session());
+      if (owner != null) {
+        sessions = sessions.plus(owner.id(), owner.disowning(path));
+      }
+    }
+    tree = tree.with(path, null, revision, timeMillis);
+    events.add(new Event(revision, Event.Type.DELETED, path, last));
+  }
+
+  private void replace(Path path, Node node, Event.Type type) {
+    tree = tree.with(path, node, revision, timeMillis);
+    events.add(new Event(revision, type, path, node));
+  }
+
+  /** Checks a single change. {@link Feature#BUDGET_RESERVE} replaces this by the check below. */
+  private Reply.@Nullable Refused checkBudget(long growthBytes) {
+    long after = tree.root().subtreeBytes() + growthBytes;
+    return settings.has(Feature.BUDGET_RESERVE)
+            || growthBytes <= 0
+            || after <= settings.dataBudgetBytes()
+        ? null
+        : overBudget(after);
+  }
+
+  /**
+   * Checks the net effect of the changes so far. A transaction that does not grow the tree always
+   * passes, and one that sets the budget may use the larger of the old and the new one.
+   *
+   * @param limitBytes applies instead of the budget if it is larger
+   */
+  Reply.@Nullable Refused checkNetGrowth(long limitBytes) {
+    long after = tree.root().subtreeBytes();
+    long budget = Math.max(base.settings().dataBudgetBytes(), settings.dataBudgetBytes());
+    return !settings.has(Feature.BUDGET_RESERVE)
+            || after <= base.tree().root().subtreeBytes()
+            || after <= Math.max(budget, limitBytes)
+        ? null
+        : overBudget(after);
+  }
+
+  /** Snapshots and their digests contain this text, so it cannot change without a feature. */
+  private Reply.Refused overBudget(long bytes) {
+    return Reply.Refused.of(
+        Refusal.DATA_BUDGET,
+        "the tree would weigh "
+            + bytes
+            + " bytes; the cluster's data budget is "
+            + settings.dataBudgetBytes()
+            + " bytes: delete something or raise the budget",
+        bytes);
+  }
+
+  // ---- sessions
+
+  Reply.@Nullable Refused openSession(Command.OpenSession open) {
+    if (sessions.containsKey(open.id())) {
+      return Reply.Refused.of(
+          Refusal.SESSION_EXISTS, "session " + Long.toHexString(open.id()) + " exists");
+    }
+    if (sessions.size() >= Limits.SESSIONS_MAX) {
+      return Reply.Refused.of(
+          Refusal.TOO_MANY_SESSIONS,
+          "the cluster holds " + sessions.size() + " sessions, as many as it may");
+    }
+    sessions = sessions.plus(open.id(), Session.opened(open, timeMillis));
+    return null;
+  }
+
+  Reply.@Nullable Refused holdSession(long id, long holder) {
+    return change(id, session -> session.heldBy(holder));
+  }
+
+  Reply.@Nullable Refused setTimeToLive(long id, long ttlMillis) {
+    return change(id, session -> session.livingFor(ttlMillis));
+  }
+
+  private Reply.@Nullable Refused change(long id, UnaryOperator<Session> change) {
+    Session session = sessions.get(id);
+    if (session == null) {
+      return Guard.noSession(id);
+    }
+    sessions = sessions.plus(id, change.apply(session));
+    return null;
+  }
+
+  void closeSession(long id) {
+    Session session = sessions.get(id);
+    if (session == null) {
+      return;
+    }
+    for (Path path : session.ephemerals()) {
+      Node node = find(path);
+      if (node != null) {
+        remove(path, node);
+      }
+    }
+    sessions = sessions.minus(id);
+  }
+
+  private Reply.@Nullable Refused own(long sessionId, Path path) {
+    Session session = sessions.get(sessionId);
+    if (session == null) {
+      return Guard.noSession(sessionId);
+    }
+    if (session.ephemerals().size() >= Limits.SESSION_EPHEMERALS_MAX) {
+      return Reply.Refused.of(
+          Refusal.TOO_MANY_EPHEMERALS,
+          "session "
+              + Long.toHexString(sessionId)
+              + " owns "
+              + session.ephemerals().size()
+              + " nodes, as many as it may");
+    }
+    sessions = sessions.plus(sessionId, session.owning(path));
+    return null;
+  }
+
+  // ---- the cluster
+
+  void enable(Feature feature) {
+    if (!settings.has(feature)) {
+      settings = settings.with(feature);
+    }
+  }
+
+  void setDataBudget(long bytes) {
+    if (settings.dataBudgetBytes() != bytes) {
+      settings = settings.withDataBudget(bytes);
+    }
+    outcomes.add(Path.ROOT);
+  }
+
+  // ---- the end
+
+  Reply.Done done() {
+    List<Reply.Outcome> described = new ArrayList<>(outcomes.size());
+    for (Path path : outcomes) {
+      Node node = find(path);
+      described.add(
+          new Reply.Outcome(path, node == null ? null : node.stat(), sums.get(described.size())));
+    }
+    return new Reply.Done(changed() ? revision : base.revision(), described);
+  }
+
+  private boolean changed() {
+    return tree != base.tree() || sessions != base.sessions() || settings != base.settings();
+  }
+
+  State seal() {
+    return changed() ? base.changed(revision, tree, sessions, settings) : base;
+  }
+
+  List<Event> events() {
+    return events;
+  }
+}

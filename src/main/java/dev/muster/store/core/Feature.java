@@ -1,0 +1,26 @@
+package dev.muster.store.core;
+
+/**
+ * Replicated behavior that all members switch on at the same log position. The leader enables a
+ * feature once every member has announced that it supports it. The numbers are permanent.
+ */
+public enum Feature {
+  /** The rules of the first release. The first leader of a cluster enables it. */
+  BASELINE(1),
+
+  /** Deletions, health changes, sign-ins and leader tasks are accepted at the data budget. */
+  BUDGET_RESERVE(2),
+
+  /** Stored data that follows other products' rules, such as Consul's nodes and longer metadata. */
+  EXTENDED_CATALOG(3);
+
+  private final int number;
+
+  Feature(int number) {
+    this.number = number;
+  }
+
+  public int number() {
+    return number;
+  }
+}

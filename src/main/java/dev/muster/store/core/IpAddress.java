@@ -1,0 +1,74 @@
+package dev.muster.store.core;
+
+import org.jspecify.annotations.Nullable;
+
+/** Addresses in numbers, without Java's own class for them, which would look up names. */
+final class IpAddress {
+  private static final int V6_GROUPS = 8;
+
+  private IpAddress() {}
+
+  /** The 4 or 16 bytes of an address; absent if the text is none. */
+  static byte @Nullable [] parse(String text) {
+    return text.indexOf(':') < 0 ? v4(text) : v6(text);
+  }
+
+  /** The number behind the slash of a range; -1 if the text is none. */
+  static int prefix(String text) {
+    return number(text, 10, 3, 128);
+  }
+
+  private static byte @Nullable [] v4(String text) {
+    String[] parts = text.split("\\.", -1);
+    byte[] address = new byte[4];
+    for (int i = 0; i < parts.length; i++) {
+      int part = number(parts[i], 10, 3, 255);
+      if (part < 0 || parts.length != address.length) {
+        return null;
+      }
+      address[i] = (byte) part;
+    }
+    return address;
+  }
+
+  private static byte @Nullable [] v6(String text) {
+    int gap = text.indexOf("::");
+    String[] first = groups(gap < 0 ? text : text.substring(0, gap));
+    String[] last = groups(gap < 0 ? "" : text.substring(gap + 2));
+    int groups = first.length + last.length;
+    if (gap < 0 ? groups != V6_GROUPS : groups >= V6_GROUPS) {
+      return null;
+    }
+    byte[] address = new byte[2 * V6_GROUPS];
+    return put(first, address, 0) && put(last, address, V6_GROUPS - last.length) ? address : null;
+  }
+
+  private static String[] groups(String text) {
+    return text.isEmpty() ? new String[0] : text.split(":", -1);
+  }
+
+  private static boolean put(String[] groups, byte[] address, int at) {
+    for (int i = 0; i < groups.length; i++) {
+      int group = number(groups[i], 16, 4, 0xFFFF);
+      if (group < 0) {
+        return false;
+      }
+      address[2 * (at + i)] = (byte) (group >>> 8);
+      address[2 * (at + i) + 1] = (byte) group;
+    }
+    return true;
+  }
+
+  /** What the digits say; -1 if there are none, others, too many, or they say too much. */
+  private static int number(String text, int radix, int digitsMax, int max) {
+    int value = 0;
+    for (int i = 0; i < text.length(); i++) {
+      int digit = text.charAt(i) < 0x80 ? Character.digit(text.charAt(i), radix) : -1;
+      if (digit < 0) {
+        return -1;
+      }
+      value = value * radix + digit;
+    }
+    return text.isEmpty() || text.length() > digitsMax || value > max ? -1 : value;
+  }
+}

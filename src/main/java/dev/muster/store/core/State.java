@@ -1,0 +1,128 @@
+package dev.muster.store.core;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
+/**
+ * The whole cluster at one moment. Immutable: holding a reference is holding a consistent snapshot,
+ * which any thread may read without a lock.
+ *
+ * @param applied the position of the last log entry applied
+ * @param revision counts changes; a command that changes nothing leaves it
+ * @param timeMillis the newest time of any entry; never goes back
+ * @param chain a hash over every entry applied and its effects since the beginning: nodes that
+ *     agree on {@code applied} agree on it, or one of them is wrong
+ */
+public record State(
+    long applied,
+    long revision,
+    long timeMillis,
+    Tree tree,
+    PSortedMap<Long, Session> sessions,
+    PSortedMap<String, Proposer> proposers,
+    Settings settings,
+    long chain) {
+
+  public static final State EMPTY =
+      new State(0, 0, 0, Tree.EMPTY, TreePMap.empty(), TreePMap.empty(), Settings.DEFAULT, 0);
+
+  /**
+   * The one transition. No clock, no randomness, no IO; an exception here is a bug and stops the
+   * node.
+   *
+   * @param position of the entry in the log; positions grow, with gaps where the log holds entries
+   *     of its own
+   */
+  public Step apply(long position, Entry entry) {
+    if (position <= applied) {
+      throw new IllegalArgumentException(
+          "Cannot apply entry " + position + " after entry " + applied + ".");
+    }
+    Proposer known = proposers.get(entry.proposer());
+    Proposer.Verdict verdict = Proposer.judge(known, entry);
+    if (verdict != Proposer.Verdict.APPLIED) {
+      long newChain = Chain.verdict(chain, position, entry, verdict);
+      return new Step(
+          new State(position, revision, timeMillis, tree, sessions, proposers, settings, newChain),
+          verdict,
+          List.of(),
+          List.of(),
+          List.of());
+    }
+    State next =
+        new State(
+            position,
+            revision,
+            Math.max(timeMillis, entry.timeMillis()),
+            tree,
+            sessions,
+            proposers,
+            settings,
+            chain);
+    List<Reply> replies = new ArrayList<>(entry.commands().size());
+    List<State> states = new ArrayList<>(entry.commands().size());
+    List<Event> events = new ArrayList<>();
+    for (Command command : entry.commands()) {
+      Draft draft = new Draft(next);
+      Reply reply = command.applyTo(draft);
+      if (reply instanceof Reply.Done) {
+        next = draft.seal();
+        events.addAll(draft.events());
+        replies.add(reply);
+      } else {
+        replies.add(((Reply.Refused) reply).by(next.revision()));
+      }
+      states.add(next);
+    }
+    return new Step(
+        next.answered(
+            Proposer.remember(proposers, entry.proposer(), Proposer.after(known, entry, replies)),
+            Chain.effects(chain, position, entry, next, replies, events)),
+        verdict,
+        replies,
+        states,
+        events);
+  }
+
+  /**
+   * Returns the first state of a cluster that is restored from this one. Nodes keep their
+   * revisions, which still identify the same content. All sessions end, because their locks may
+   * have been granted to others since.
+   *
+   * @param firstRevision higher than any revision issued so far
+   */
+  public State restoredAt(long position, long firstRevision) {
+    Draft draft = new Draft(changed(firstRevision - 1, tree, sessions, settings));
+    sessions.keySet().forEach(draft::closeSession);
+    Node root = draft.tree().root();
+    Node marked =
+        root.withContent(root.data(), root.attributes(), root.stat().recreated(firstRevision));
+    return new State(
+        position,
+        firstRevision,
+        timeMillis,
+        new Tree(marked, draft.tree().perishable()),
+        TreePMap.empty(),
+        TreePMap.empty(),
+        settings,
+        chain);
+  }
+
+  /** Returns the first revision after the latest restore from a backup, or 0 if there was none. */
+  public long restoredRevision() {
+    return tree.root().stat().createdRevision();
+  }
+
+  State changed(
+      long newRevision, Tree newTree, PSortedMap<Long, Session> newSessions, Settings newSettings) {
+    return new State(
+        applied, newRevision, timeMillis, newTree, newSessions, proposers, newSettings, chain);
+  }
+
+  private State answered(PSortedMap<String, Proposer> newProposers, long newChain) {
+    return new State(
+        applied, revision, timeMillis, tree, sessions, newProposers, settings, newChain);
+  }
+}

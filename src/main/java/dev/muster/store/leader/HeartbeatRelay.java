@@ -1,0 +1,264 @@
+package dev.muster.store.leader;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import dev.muster.store.core.Session;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.Peers;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.UnansweredException;
+import dev.muster.store.replicated.UnavailableException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends renewals to the leader in batches, and acknowledges those that it has recorded. One batch
+ * is in flight at a time, and the renewals that arrive meanwhile form the next.
+ *
+ * <p>The leader responds only if a recent linearizable read has shown that it still holds the
+ * leader tasks. Any successor starts after that read began, and gives every session a full TTL and
+ * one tick, which covers the read's age.
+ *
+ * <p>A request is a list of session ids. A response is the leader's revision, followed by the ids
+ * that it did not record.
+ */
+public final class HeartbeatRelay implements Heartbeats {
+  static final int BATCH_MAX = Peers.QUESTION_BYTES_MAX / Long.BYTES;
+
+  /** A renewal is retried for a third of its TTL, within these bounds, so it outlasts elections. */
+  static final long PATIENCE_MILLIS_MIN = 1_000;
+
+  static final long PATIENCE_MILLIS_MAX = 5_000;
+
+  /** A node that has known no leader for this long stops retrying, so that clients move on. */
+  static final long LEADERLESS_MILLIS_MAX = 3_000;
+
+  /** How long the leader relies on a read. Less than the tick that every expiry is delayed by. */
+  static final long CONFIRMATION_MILLIS = LeaderTasks.TICK_MILLIS * 4 / 5;
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+  private static final long RETRY_MILLIS = 25;
+  private static final long NOT_LEADER = -1;
+
+  private record Renewal(long session, long deadlineMillis, CompletableFuture<Void> result) {}
+
+  private record Confirmation(LeaderTerm term, long untilMillis) {}
+
+  private final ReplicatedStore store;
+  private final Peers peers;
+  private final SessionExpiry expiry;
+  private final LongSupplier clockMillis;
+  private final Executor retries;
+
+  /** Guarded by this, as is {@link #sending}. */
+  private final Deque<Renewal> queue = new ArrayDeque<>();
+
+  private boolean sending;
+  private volatile long leaderlessSinceMillis = Long.MAX_VALUE;
+  private volatile @Nullable Confirmation confirmation;
+
+  public HeartbeatRelay(ReplicatedStore store, Peers peers, SessionExpiry expiry) {
+    this(
+        store,
+        peers,
+        expiry,
+        () -> System.nanoTime() / 1_000_000,
+        CompletableFuture.delayedExecutor(RETRY_MILLIS, MILLISECONDS, Runnable::run));
+  }
+
+  HeartbeatRelay(
+      ReplicatedStore store,
+      Peers peers,
+      SessionExpiry expiry,
+      LongSupplier clockMillis,
+      Executor retries) {
+    this.store = store;
+    this.peers = peers;
+    this.expiry = expiry;
+    this.clockMillis = clockMillis;
+    this.retries = retries;
+  }
+
+  /** Starts recording the renewals that members send to this node. */
+  public void start() {
+    peers.onQuestion(Peers.Topic.HEARTBEATS, this::respond);
+    // Older members send the same request as a message, and expect no response.
+    peers.onMessage(Peers.Topic.HEARTBEATS, message -> decode(message).forEach(expiry::heard));
+  }
+
+  @Override
+  public CompletableFuture<Void> renew(Session session) {
+    long patience =
+        Math.max(PATIENCE_MILLIS_MIN, Math.min(session.ttlMillis() / 3, PATIENCE_MILLIS_MAX));
+    var renewal =
+        new Renewal(session.id(), clockMillis.getAsLong() + patience, new CompletableFuture<>());
+    enqueue(List.of(renewal));
+    return renewal.result;
+  }
+
+  @Override
+  public OptionalLong millisLeft(long session) {
+    Session known = store.local().sessions().get(session);
+    return known == null ? OptionalLong.empty() : expiry.millisLeft(known);
+  }
+
+  private void enqueue(List<Renewal> renewals) {
+    synchronized (this) {
+      queue.addAll(renewals);
+      if (sending) {
+        return;
+      }
+      sending = true;
+    }
+    sendQueued();
+  }
+
+  private void sendQueued() {
+    for (List<Renewal> next = nextBatch(); !next.isEmpty(); next = nextBatch()) {
+      List<Renewal> batch = next;
+      var response = CompletableFuture.completedFuture(batch).thenCompose(this::send);
+      boolean inFlight = !response.isDone();
+      if (inFlight) {
+        response = response.whenComplete((unrecorded, failure) -> sendQueued());
+      }
+      var unused = response.whenComplete((unrecorded, failure) -> settle(batch, unrecorded));
+      if (inFlight) {
+        return;
+      }
+    }
+  }
+
+  private synchronized List<Renewal> nextBatch() {
+    List<Renewal> batch = new ArrayList<>();
+    while (batch.size() < BATCH_MAX && !queue.isEmpty()) {
+      batch.add(queue.remove());
+    }
+    sending = !batch.isEmpty();
+    return batch;
+  }
+
+  /** Yields the ids that were not recorded, once this node has caught up with the leader. */
+  private CompletableFuture<Set<Long>> send(List<Renewal> batch) {
+    String leader = store.status().leader();
+    if (leader == null) {
+      leaderlessSinceMillis = Math.min(leaderlessSinceMillis, clockMillis.getAsLong());
+      throw unconfirmed();
+    }
+    leaderlessSinceMillis = Long.MAX_VALUE;
+    byte[] request = encode(batch.stream().map(Renewal::session).toList());
+    return peers
+        .ask(leader, Peers.Topic.HEARTBEATS, request, TIMEOUT)
+        .exceptionallyCompose(failure -> sendToOlderLeader(request, failure))
+        .thenCompose(
+            response -> {
+              List<Long> values = decode(response);
+              if (values.get(0) == NOT_LEADER) {
+                throw unconfirmed();
+              }
+              return store
+                  .at(values.get(0))
+                  .orTimeout(TIMEOUT.toMillis(), MILLISECONDS)
+                  .thenApply(state -> Set.copyOf(values.subList(1, values.size())));
+            });
+  }
+
+  /** During a rolling upgrade, the leader may be of a version that cannot confirm renewals. */
+  private CompletableFuture<byte[]> sendToOlderLeader(byte[] request, Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (cause instanceof UnansweredException unanswered
+        && unanswered.reason() == UnansweredException.Reason.NOT_UNDERSTOOD
+        && peers.toLeader(Peers.Topic.HEARTBEATS, request)) {
+      return store
+          .confirmed()
+          .orTimeout(TIMEOUT.toMillis(), MILLISECONDS)
+          .thenApply(state -> encode(List.of(state.revision())));
+    }
+    throw unconfirmed();
+  }
+
+  /**
+   * Completes or retries each renewal of a batch.
+   *
+   * @param unrecorded null if no leader confirmed the batch
+   */
+  private void settle(List<Renewal> batch, @Nullable Set<Long> unrecorded) {
+    long now = clockMillis.getAsLong();
+    boolean cutOff = leaderlessSinceMillis <= now - LEADERLESS_MILLIS_MAX;
+    List<Renewal> again = new ArrayList<>();
+    for (Renewal renewal : batch) {
+      // A session that exists but was not recorded is being closed. A retry finds it gone.
+      if (unrecorded != null
+          && !(unrecorded.contains(renewal.session)
+              && store.local().sessions().containsKey(renewal.session))) {
+        renewal.result.complete(null);
+      } else if (cutOff || now >= renewal.deadlineMillis) {
+        renewal.result.completeExceptionally(unconfirmed());
+      } else {
+        again.add(renewal);
+      }
+    }
+    if (!again.isEmpty()) {
+      retries.execute(() -> enqueue(again));
+    }
+  }
+
+  /** Handles a batch on the leader. */
+  private CompletableFuture<byte[]> respond(byte[] request) {
+    LeaderTerm term = expiry.leaderTerm();
+    if (term == null) {
+      return CompletableFuture.completedFuture(encode(List.of(NOT_LEADER)));
+    }
+    List<Long> unrecorded = expiry.heardAll(decode(request));
+    return confirm(term)
+        .handle(
+            (confirmed, failure) -> {
+              State state = store.local();
+              List<Long> response = new ArrayList<>(unrecorded);
+              response.add(
+                  0, failure == null && term.isCurrent(state) ? state.revision() : NOT_LEADER);
+              return encode(response);
+            });
+  }
+
+  /** Completes once this node's state is recent enough to show whether the claim still holds. */
+  private CompletableFuture<?> confirm(LeaderTerm term) {
+    long now = clockMillis.getAsLong();
+    Confirmation last = confirmation;
+    return last != null && last.term.equals(term) && now < last.untilMillis
+        ? CompletableFuture.completedFuture(null)
+        : store
+            .confirmed()
+            .thenRun(() -> confirmation = new Confirmation(term, now + CONFIRMATION_MILLIS));
+  }
+
+  private static byte[] encode(List<Long> values) {
+    ByteBuffer bytes = ByteBuffer.allocate(values.size() * Long.BYTES);
+    values.forEach(bytes::putLong);
+    return bytes.array();
+  }
+
+  private static List<Long> decode(byte[] message) {
+    List<Long> values = new ArrayList<>(message.length / Long.BYTES);
+    for (ByteBuffer bytes = ByteBuffer.wrap(message); bytes.remaining() >= Long.BYTES; ) {
+      values.add(bytes.getLong());
+    }
+    return values;
+  }
+
+  private static UnavailableException unconfirmed() {
+    return new UnavailableException(
+        UnavailableException.Outcome.NOT_DONE,
+        "No leader confirmed the renewal. Retry, preferably on another node.");
+  }
+}

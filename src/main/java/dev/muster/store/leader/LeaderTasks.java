@@ -1,0 +1,150 @@
+package dev.muster.store.leader;
+
+import dev.muster.store.core.Refusal;
+import dev.muster.store.core.Reply;
+import dev.muster.store.replicated.ClusterStatus;
+import dev.muster.store.replicated.ReplicatedStore;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the duties while this node leads. Not on Raft's thread, which would deadlock on waiting for
+ * the log, but on one of its own, which looks several times a second at who leads.
+ */
+public final class LeaderTasks implements AutoCloseable {
+  static final long TICK_MILLIS = 250;
+
+  /**
+   * A gap between two ticks counts as this at the most: what is longer was a pause of the process.
+   */
+  static final long TICK_COUNTED_MILLIS_MAX = 2 * TICK_MILLIS;
+
+  private static final Logger LOG = Logger.getLogger(LeaderTasks.class);
+
+  private final ReplicatedStore store;
+  private final List<LeaderTask> leaderTasks;
+  private final FeatureActivation features;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          task -> {
+            Thread created = new Thread(task, "muster-duties");
+            created.setDaemon(true);
+            return created;
+          });
+
+  private long term = -1;
+  private @Nullable CompletableFuture<Reply> claim;
+  private @Nullable LeaderTerm leaderTerm;
+  private boolean complained;
+  private long tenureMillis;
+  private long lastTickNanos;
+
+  public LeaderTasks(ReplicatedStore store, List<LeaderTask> leaderTasks) {
+    this.store = store;
+    this.leaderTasks = List.copyOf(leaderTasks);
+    this.features = new FeatureActivation(store);
+  }
+
+  public void start() {
+    var unused =
+        thread.scheduleWithFixedDelay(
+            () -> guarded(() -> tick(System.nanoTime())),
+            TICK_MILLIS,
+            TICK_MILLIS,
+            TimeUnit.MILLISECONDS);
+  }
+
+  /** One look; on the duties' thread, or by a test instead of it. */
+  void tick(long nowNanos) {
+    ClusterStatus status = store.status();
+    if (!status.isLeader() || status.term() != term) {
+      resign();
+      term = status.term();
+    }
+    if (!status.isLeader()) {
+      return;
+    }
+    features.tick(status);
+    if (leaderTerm != null && !leaderTerm.isCurrent(store.local())) {
+      LOG.warnf(
+          "Another node claimed the leader tasks in or before term %d; claiming them again", term);
+      resign();
+    }
+    if (leaderTerm == null) {
+      claim(status, nowNanos);
+    }
+    if (leaderTerm != null) {
+      long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos - lastTickNanos);
+      tenureMillis += Math.min(elapsedMillis, TICK_COUNTED_MILLIS_MAX);
+      lastTickNanos = nowNanos;
+      forEachDuty(duty -> duty.tick(tenureMillis));
+    }
+  }
+
+  /** Looks what became of the claim, and makes one where there is none. */
+  private void claim(ClusterStatus status, long nowNanos) {
+    if (claim == null) {
+      claim = store.submit(LeaderTerm.claim(store.local(), status.node(), status.term()));
+    }
+    if (!claim.isDone()) {
+      return;
+    }
+    // If it was given up, no majority answered in time: the next tick tries again.
+    Reply reply = claim.isCompletedExceptionally() ? null : claim.join();
+    claim = null;
+    if (reply instanceof Reply.Done done) {
+      LeaderTerm claimed = new LeaderTerm(done.revision());
+      leaderTerm = claimed;
+      tenureMillis = 0;
+      lastTickNanos = nowNanos;
+      forEachDuty(duty -> duty.begin(claimed));
+    } else if (reply instanceof Reply.Refused refused) {
+      boolean overtaken =
+          refused.why() == Refusal.REVISION_CONFLICT || refused.why() == Refusal.NODE_EXISTS;
+      if (!overtaken && !complained) {
+        complained = true;
+        LOG.errorf("Failed to claim the leader tasks; retrying: %s", refused.detail());
+      }
+    }
+  }
+
+  private void resign() {
+    if (leaderTerm != null) {
+      forEachDuty(LeaderTask::end);
+    }
+    leaderTerm = null;
+    claim = null;
+    complained = false;
+  }
+
+  /** One duty's trouble is not the others'. */
+  private void forEachDuty(Consumer<LeaderTask> task) {
+    leaderTasks.forEach(duty -> guarded(() -> task.accept(duty)));
+  }
+
+  private static void guarded(Runnable task) {
+    try {
+      task.run();
+    } catch (Throwable unexpected) { // an Error too: what is scheduled would not run again
+      LOG.error("A leader task failed; retrying", unexpected);
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+    try {
+      if (!thread.awaitTermination(2, TimeUnit.SECONDS)) {
+        LOG.warn("A leader task is still running during shutdown");
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

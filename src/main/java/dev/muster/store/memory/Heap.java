@@ -1,0 +1,51 @@
+package dev.muster.store.memory;
+
+/** The shares of this JVM's heap. Caches also have fixed limits, which apply on large heaps. */
+public final class Heap {
+  private static final long BYTES = Runtime.getRuntime().maxMemory();
+
+  /** The framework, the log's window and one large parse. */
+  private static final long BASELINE_BYTES = 96L << 20;
+
+  /**
+   * The largest tree. It can occupy twice its nominal size, and installing a snapshot holds two
+   * trees. The last fifth is for the buffers below.
+   */
+  public static final long DATA_BYTES = Math.max(BYTES / 16, (BYTES - BASELINE_BYTES) / 5);
+
+  public static final long WATCH_HISTORY_BYTES = BYTES / 16;
+  public static final long PARSED_CACHE_BYTES = BYTES / 16;
+  public static final long DELIVERY_CACHE_BYTES = BYTES / 32;
+  public static final long RESPONSE_CACHE_BYTES = BYTES / 64;
+  public static final long EUREKA_REGISTRY_BYTES = BYTES / 32;
+  public static final long REQUEST_BODY_BYTES = BYTES / 32;
+  public static final long UNCOMMITTED_BYTES = BYTES / 8;
+
+  /** The text being parsed at one time. A syntax tree can be fifty times as large. */
+  public static final int PARSING_CHARS = (int) Math.min(BYTES / 512, Integer.MAX_VALUE);
+
+  /** The imports and exports at one time. Each can hold 100 MiB. */
+  public static final int TRANSFERS = (int) Math.max(1, BYTES / (512 << 20));
+
+  /** The publish checks at one time. Each holds parsed layers and their merge. */
+  public static final int PUBLISH_CHECKS = (int) Math.max(1, BYTES / (256 << 20));
+
+  /** The budget for connections, waiting requests, watches and subscribers. */
+  public static final ClientMemory CLIENTS = new ClientMemory(BYTES / 4);
+
+  /** Unsent HTTP responses. They occupy direct memory, whose default limit is the heap's size. */
+  public static final long UNSENT_BYTES = BYTES / 4;
+
+  /** The buffered input or output at which a node stops reading from a connection. */
+  public static final long CONNECTION_BUFFER_BYTES = BYTES / 512;
+
+  /** The heap from which tables have their full size. */
+  private static final long FULL_SIZE_BYTES = 2L << 30;
+
+  private Heap() {}
+
+  /** Returns the size of a table that has {@code entriesMax} entries on a large heap. */
+  public static int scaled(int entriesMax) {
+    return (int) (entriesMax * Math.min(BYTES, FULL_SIZE_BYTES) / FULL_SIZE_BYTES);
+  }
+}

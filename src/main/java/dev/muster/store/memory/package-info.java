@@ -1,0 +1,5 @@
+/** How a node divides its heap. The state machine must not depend on this. */
+@NullMarked
+package dev.muster.store.memory;
+
+import org.jspecify.annotations.NullMarked;

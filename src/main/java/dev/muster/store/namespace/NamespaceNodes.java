@@ -1,0 +1,68 @@
+package dev.muster.store.namespace;
+
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Locates namespaces in the tree. A namespace exists if {@code /muster/namespaces/{name}} does.
+ * Otherwise {@code /config/{name}} and {@code /services/{name}} may belong to ZooKeeper clients.
+ */
+public final class NamespaceNodes {
+  public static final Path ALL = Path.of("/muster/namespaces");
+  public static final Path CONFIG = Path.of("/config");
+  public static final Path COORDINATION = Path.of("/muster/coordination");
+  public static final String NAME_RULE =
+      "1 to 128 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit";
+
+  /** The attribute that limits the service instances in a namespace. */
+  public static final String INSTANCES_MAX = "instances-max";
+
+  public static final long INSTANCES_MAX_DEFAULT = 100_000;
+
+  private static final Path SERVICES = Path.of("/services");
+  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
+
+  private NamespaceNodes() {}
+
+  public static boolean isName(String name) {
+    return NAME.matcher(name).matches();
+  }
+
+  /** Returns the path of the node that holds the namespace's settings. */
+  public static Path path(String name) {
+    return ALL.child(name);
+  }
+
+  public static Path configs(String name) {
+    return CONFIG.child(name);
+  }
+
+  /** Returns the path of a configuration item, whose name may contain slashes. */
+  public static Path item(String name, String item) {
+    return CONFIG.resolve(name + '/' + item);
+  }
+
+  public static Path services(String name) {
+    return SERVICES.child(name);
+  }
+
+  public static Path coordination(String name) {
+    return COORDINATION.child(name);
+  }
+
+  public static @Nullable Node find(State state, String name) {
+    return state.tree().find(path(name));
+  }
+
+  public static boolean exists(State state, String name) {
+    return find(state, name) != null;
+  }
+
+  public static long instancesMax(Node namespace) {
+    String max = namespace.attributes().get(INSTANCES_MAX);
+    return max == null ? INSTANCES_MAX_DEFAULT : Long.parseLong(max);
+  }
+}

@@ -1,0 +1,15 @@
+package dev.muster.store.raft.log;
+
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
+
+/** CRC-32C (Castagnoli), the polynomial that processors compute in hardware. */
+final class Checksum {
+  private Checksum() {}
+
+  static int of(ByteBuffer bytes, int from, int to) {
+    CRC32C crc = new CRC32C();
+    crc.update(bytes.duplicate().limit(to).position(from));
+    return (int) crc.getValue();
+  }
+}

@@ -1,0 +1,192 @@
+package dev.muster.store.raft.membership;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.muster.access.Role;
+import dev.muster.store.raft.membership.MembershipChange.Kind;
+import dev.muster.store.replicated.ClusterMembership;
+import dev.muster.store.replicated.MembershipException;
+import dev.muster.store.replicated.MembershipException.Reason;
+import dev.muster.store.replicated.Peers;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.UnansweredException;
+import dev.muster.store.replicated.UnavailableException;
+import dev.muster.store.replicated.UnavailableException.Outcome;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Forwards membership requests to the leader, and serves them when this node leads.
+ *
+ * <p>A request is {@code kind name argument}. A response is {@code OK}, {@code REJECTED reason
+ * message} or {@code UNAVAILABLE outcome message}.
+ */
+public final class ForwardingMembership implements ClusterMembership {
+
+  private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration RETRY_FOR = Duration.ofSeconds(5);
+  private static final long RETRY_PAUSE_MILLIS = 50;
+
+  private final ReplicatedStore store;
+  private final Peers peers;
+
+  private final Function<MembershipChange, CompletableFuture<Void>> raft;
+
+  /**
+   * Starts serving other nodes' requests.
+   *
+   * @param raft executes a change if this node is the leader
+   */
+  public ForwardingMembership(
+      ReplicatedStore store,
+      Peers peers,
+      Function<MembershipChange, CompletableFuture<Void>> raft) {
+
+    this.store = store;
+    this.peers = peers;
+
+    this.raft = raft;
+    peers.onQuestion(
+        Peers.Topic.MEMBERSHIP,
+        request -> serve(new String(request, UTF_8)).thenApply(text -> text.getBytes(UTF_8)));
+  }
+
+  @Override
+  public CompletableFuture<Void> add(String name, String address, Role role) {
+    return switch (role) {
+      case LEARNER -> submit(Kind.ADD_LEARNER, name, address);
+      case REPLICA -> submit(Kind.ADD_REPLICA, name, address);
+      case VOTER ->
+          CompletableFuture.failedFuture(
+              new MembershipException(
+                  Reason.INVALID, "Add the member as a learner, then promote it."));
+    };
+  }
+
+  @Override
+  public CompletableFuture<Void> promote(String name) {
+    return submit(Kind.PROMOTE, name, "");
+  }
+
+  @Override
+  public CompletableFuture<Void> remove(String name) {
+    return submit(Kind.REMOVE, name, "");
+  }
+
+  @Override
+  public CompletableFuture<Void> replace(String voter, String learner) {
+    return submit(Kind.PROMOTE_REPLACEMENT, learner, voter)
+        .thenCompose(promoted -> removeReplaced(voter, learner));
+  }
+
+  /** The promotion has committed, so no failure may claim that nothing has changed. */
+  private CompletableFuture<Void> removeReplaced(String voter, String learner) {
+    return remove(voter)
+        .exceptionally(
+            failure -> {
+              if (unwrap(failure) instanceof MembershipException rejected
+                  && rejected.reason() == Reason.UNKNOWN_MEMBER) {
+                return null;
+              }
+              throw new UnavailableException(
+                  Outcome.UNKNOWN,
+                  "%s was promoted, but %s may still be a voter. Repeat the request. The removal failed with: %s"
+                      .formatted(learner, voter, unwrap(failure).getMessage()));
+            });
+  }
+
+  @Override
+  public CompletableFuture<String> transferLeadership(@Nullable String target) {
+    String name = Objects.requireNonNullElse(target, "");
+    return submit(Kind.TRANSFER, name, "")
+        .thenCompose(
+            steppedDown -> store.linearizable().handle((state, failure) -> failure == null))
+        .thenApply(
+            committedByNewLeader -> {
+              String leader = committedByNewLeader ? store.status().leader() : null;
+              if (leader == null || !(name.isEmpty() || name.equals(leader))) {
+                throw ChangeFailures.outcomeUnknown();
+              }
+              return leader;
+            });
+  }
+
+  private CompletableFuture<Void> submit(Kind kind, String name, String argument) {
+    try {
+      return submit(
+          new MembershipChange(kind, name, argument), System.nanoTime() + RETRY_FOR.toNanos());
+    } catch (MembershipException invalid) {
+      return CompletableFuture.failedFuture(invalid);
+    }
+  }
+
+  /** Retries while the change is known not to have been applied, as during an election. */
+  private CompletableFuture<Void> submit(MembershipChange change, long deadlineNanos) {
+    return askLeader(String.join(" ", change.kind().name(), change.name(), change.argument()))
+        .exceptionallyComposeAsync(
+            failure ->
+                unwrap(failure) instanceof UnavailableException unavailable
+                        && unavailable.outcome() == Outcome.NOT_DONE
+                        && System.nanoTime() - deadlineNanos < 0
+                    ? submit(change, deadlineNanos)
+                    : CompletableFuture.failedFuture(failure),
+            CompletableFuture.delayedExecutor(RETRY_PAUSE_MILLIS, TimeUnit.MILLISECONDS));
+  }
+
+  private CompletableFuture<Void> askLeader(String request) {
+    String leader = store.status().leader();
+    if (leader == null || !peers.up().contains(leader)) {
+      return CompletableFuture.failedFuture(ChangeFailures.notApplied());
+    }
+    return peers
+        .ask(leader, Peers.Topic.MEMBERSHIP, request.getBytes(UTF_8), CHANGE_TIMEOUT)
+        .exceptionally(
+            failure -> {
+              if (unwrap(failure) instanceof UnansweredException unanswered
+                  && unanswered.reason() == UnansweredException.Reason.NOT_UNDERSTOOD) {
+                throw new MembershipException(
+                    Reason.UNSUPPORTED_VERSION,
+                    "Upgrade " + leader + " before changing the membership.");
+              }
+              throw ChangeFailures.outcomeUnknown();
+            })
+        .thenAccept(response -> requireSuccess(new String(response, UTF_8)));
+  }
+
+  private CompletableFuture<String> serve(String request) {
+    String[] words = request.split(" ", -1);
+    return raft.apply(new MembershipChange(Kind.valueOf(words[0]), words[1], words[2]))
+        .handle((done, failure) -> failure == null ? "OK" : encodeFailure(unwrap(failure)));
+  }
+
+  private static String encodeFailure(Throwable failure) {
+    if (failure instanceof MembershipException rejected) {
+      return "REJECTED " + rejected.reason() + " " + rejected.getMessage();
+    }
+    if (failure instanceof UnavailableException unavailable) {
+      return "UNAVAILABLE " + unavailable.outcome() + " " + unavailable.getMessage();
+    }
+    throw new CompletionException(failure);
+  }
+
+  private static void requireSuccess(String response) {
+    String[] words = response.split(" ", 3);
+    switch (words[0]) {
+      case "OK" -> {}
+      case "REJECTED" -> throw new MembershipException(Reason.valueOf(words[1]), words[2]);
+      case "UNAVAILABLE" -> throw new UnavailableException(Outcome.valueOf(words[1]), words[2]);
+      default -> throw ChangeFailures.outcomeUnknown();
+    }
+  }
+
+  private static Throwable unwrap(Throwable failure) {
+    return failure instanceof CompletionException && failure.getCause() != null
+        ? failure.getCause()
+        : failure;
+  }
+}

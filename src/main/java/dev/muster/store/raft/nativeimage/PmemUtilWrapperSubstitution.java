@@ -1,0 +1,20 @@
+package dev.muster.store.raft.nativeimage;
+
+import com.oracle.svm.core.annotate.Substitute;
+import com.oracle.svm.core.annotate.TargetClass;
+import java.io.File;
+import java.nio.channels.FileChannel;
+import org.jgroups.raft.util.pmem.PmemUtilWrapper;
+import org.jspecify.annotations.Nullable;
+
+/** Persistent memory, which jgroups-raft's own log can use, and Muster's does not. */
+@TargetClass(PmemUtilWrapper.class)
+final class PmemUtilWrapperSubstitution {
+  private PmemUtilWrapperSubstitution() {}
+
+  @Substitute
+  public static @Nullable FileChannel pmemChannelFor(
+      File file, int length, boolean create, boolean readSharedMetadata) {
+    return null; // an ordinary file
+  }
+}

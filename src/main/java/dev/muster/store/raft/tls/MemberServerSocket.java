@@ -1,0 +1,155 @@
+package dev.muster.store.raft.tls;
+
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketAddress;
+import java.net.SocketException;
+import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.jboss.logging.Logger;
+
+/**
+ * Accepts members. JGroups has one thread that accepts, and waits there for what a new connection
+ * says; so it is given only those that have proved to be members, and a stranger who says nothing
+ * keeps nobody out.
+ */
+final class MemberServerSocket extends ServerSocket {
+  /** For a handshake, which takes milliseconds, on a machine that has much else to do. */
+  private static final int HANDSHAKE_SECONDS_MAX = 5;
+
+  /** With a thread each. */
+  private static final int STRANGERS_MAX = 64;
+
+  /** Of those who wait to be accepted: members should find room among strangers. */
+  private static final int BACKLOG = 1_024;
+
+  private static final Logger LOG = Logger.getLogger(MemberServerSocket.class);
+
+  private final RenewedCredentials credentials;
+  private final Refusals refusals;
+  private final BlockingQueue<Socket> members = new LinkedBlockingQueue<>();
+
+  /** Those who have not shown who they are, in the order in which they came. */
+  private final Queue<MemberSocket> strangers = new ConcurrentLinkedQueue<>();
+
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(
+          task -> {
+            Thread thread = new Thread(task, "muster-handshake");
+            thread.setDaemon(true);
+            return thread;
+          });
+
+  MemberServerSocket(RenewedCredentials credentials, Refusals refusals) throws IOException {
+    this.credentials = credentials;
+    this.refusals = refusals;
+  }
+
+  @Override
+  public void bind(SocketAddress address, int backlog) throws IOException {
+    super.bind(address, Math.max(backlog, BACKLOG));
+    threads.execute(this::listen);
+  }
+
+  private void listen() {
+    while (!isClosed()) {
+      MemberSocket socket = new MemberSocket(credentials, refusals);
+      try {
+        implAccept(socket);
+        greet(socket);
+      } catch (IOException | RejectedExecutionException | OutOfMemoryError failed) {
+        // The last one also says that there is no thread to be had. To accept nobody any more would
+        // be worse than to go on.
+        close(socket);
+        if (!isClosed()) {
+          LOG.warnf("A connection could not be accepted: %s", failed);
+          pause();
+        }
+      }
+    }
+  }
+
+  private void greet(MemberSocket socket) {
+    strangers.add(socket);
+    if (strangers.size() > STRANGERS_MAX) {
+      // Members need a moment only: who has been here for the longest is none.
+      MemberSocket first = strangers.poll();
+      if (first != null) {
+        close(first);
+      }
+    }
+    var unused =
+        CompletableFuture.runAsync(() -> greetNow(socket), threads)
+            .orTimeout(HANDSHAKE_SECONDS_MAX, TimeUnit.SECONDS)
+            .whenComplete(
+                (done, tooLate) -> {
+                  strangers.remove(socket);
+                  if (tooLate != null) {
+                    close(socket);
+                  }
+                });
+  }
+
+  private void greetNow(MemberSocket socket) {
+    try {
+      socket.greet();
+      members.add(socket);
+    } catch (IOException stranger) {
+      close(socket);
+    }
+  }
+
+  /** Too many open files or threads, perhaps. */
+  private static void pause() {
+    try {
+      Thread.sleep(100);
+    } catch (InterruptedException closing) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static void close(Socket socket) {
+    try {
+      socket.close();
+    } catch (IOException e) {
+      LOG.debugf(e, "Failed to close %s", socket);
+    }
+  }
+
+  @Override
+  public Socket accept() throws IOException {
+    try {
+      while (!isClosed()) {
+        Socket member = members.poll(1, TimeUnit.SECONDS);
+        if (member != null) {
+          return member;
+        }
+      }
+    } catch (InterruptedException closing) {
+      Thread.currentThread().interrupt();
+    }
+    throw new SocketException("closed");
+  }
+
+  @Override
+  public void close() throws IOException {
+    super.close();
+    threads.shutdownNow();
+    strangers.forEach(MemberServerSocket::close);
+    members.forEach(MemberServerSocket::close);
+    try {
+      // The port stays bound until the listening thread has returned from accept.
+      var unused = threads.awaitTermination(HANDSHAKE_SECONDS_MAX, TimeUnit.SECONDS);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package dev.muster.store.replicated;
+
+import dev.muster.store.core.Feature;
+import dev.muster.store.replicated.ClusterMembership.Role;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How the cluster does, as one node sees it.
+ *
+ * @param node this node's name
+ * @param leader the leader's name; absent while none is known
+ * @param term Raft's term
+ * @param commitPosition the newest position of the log known to be committed
+ * @param appliedPosition the newest position this node has applied
+ * @param members all members of the cluster; what is unknown of one here is absent
+ */
+public record ClusterStatus(
+    String node,
+    @Nullable String leader,
+    long term,
+    long commitPosition,
+    long appliedPosition,
+    long logBytes,
+    long snapshotBytes,
+    boolean ready,
+    List<Member> members) {
+  public ClusterStatus {
+    members = List.copyOf(members);
+  }
+
+  public List<String> voters() {
+    return members.stream().filter(Member::votes).map(Member::name).toList();
+  }
+
+  /** Returns the members that are not known to support the feature. */
+  public List<String> membersWithout(Feature feature) {
+    return members.stream()
+        .filter(member -> !member.features.contains(feature))
+        .map(Member::name)
+        .toList();
+  }
+
+  public boolean isLeader() {
+    return node.equals(leader);
+  }
+
+  /** How many members must agree. */
+  public int quorum() {
+    return voters().size() / 2 + 1;
+  }
+
+  /** How many more of those in touch may fail until too few are left to agree. */
+  public int failuresTolerated() {
+    return Math.max(0, reachableVoters() - quorum());
+  }
+
+  public int reachableVoters() {
+    return (int) members.stream().filter(member -> member.reachable && member.votes()).count();
+  }
+
+  /**
+   * One member.
+   *
+   * @param address the cluster port as {@code host:port}; null for a single node that has none
+   * @param reachable whether this node is in touch with it now
+   * @param lag how many positions of the leader's log it lacks; known to the leader only
+   * @param features those that it is known to support
+   */
+  public record Member(
+      String name,
+      @Nullable String address,
+      Role role,
+      boolean reachable,
+      @Nullable Long lag,
+      Set<Feature> features) {
+    /** Creates a member that supports every feature. */
+    public Member(
+        String name, @Nullable String address, Role role, boolean reachable, @Nullable Long lag) {
+      this(name, address, role, reachable, lag, EnumSet.allOf(Feature.class));
+    }
+
+    /** Creates a voter without an address. */
+    public Member(String name, boolean reachable, @Nullable Long lag) {
+      this(name, null, Role.VOTER, reachable, lag);
+    }
+
+    boolean votes() {
+      return role == Role.VOTER;
+    }
+  }
+}

@@ -1,0 +1,95 @@
+package dev.muster.store.replicated;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a node does, as it says itself.
+ *
+ * @param version of its program
+ * @param startedMillis when its process began
+ * @param ready whether it knows a leader and has caught up
+ * @param commitPosition the newest position of the log that it knows to be committed
+ * @param appliedPosition the newest position that it has applied
+ * @param disk the one that holds its data; absent if none does
+ * @param digest of its state; absent unless asked for
+ * @param missingMasterKeys ids of keys that secrets need and the node cannot use; checked only with
+ *     the digest
+ */
+public record NodeFigures(
+    String version,
+    long startedMillis,
+    boolean ready,
+    long commitPosition,
+    long appliedPosition,
+    long logBytes,
+    long snapshotBytes,
+    @Nullable Disk disk,
+    @Nullable Digest digest,
+    List<String> missingMasterKeys) {
+
+  /**
+   * The SHA-256 of a whole state, in hexadecimal: nodes have the same one at the same position.
+   *
+   * @param applied the position of the log that the state is of
+   */
+  public record Digest(long applied, String sha256) {}
+
+  NodeFigures with(Digest newDigest, List<String> missingKeys) {
+    return new NodeFigures(
+        version,
+        startedMillis,
+        ready,
+        commitPosition,
+        appliedPosition,
+        logBytes,
+        snapshotBytes,
+        disk,
+        newDigest,
+        missingKeys);
+  }
+
+  void write(DataOutputStream out) throws IOException {
+    out.writeUTF(version);
+    out.writeLong(startedMillis);
+    out.writeBoolean(ready);
+    out.writeLong(commitPosition);
+    out.writeLong(appliedPosition);
+    out.writeLong(logBytes);
+    out.writeLong(snapshotBytes);
+    out.writeBoolean(disk != null);
+    if (disk != null) {
+      out.writeLong(disk.bytes());
+      out.writeLong(disk.freeBytes());
+    }
+    out.writeBoolean(digest != null);
+    if (digest != null) {
+      out.writeLong(digest.applied);
+      out.writeUTF(digest.sha256);
+    }
+    out.writeUTF(String.join(",", missingMasterKeys));
+  }
+
+  static NodeFigures read(DataInputStream in) throws IOException {
+    return new NodeFigures(
+        in.readUTF(),
+        in.readLong(),
+        in.readBoolean(),
+        in.readLong(),
+        in.readLong(),
+        in.readLong(),
+        in.readLong(),
+        in.readBoolean() ? new Disk(in.readLong(), in.readLong()) : null,
+        in.readBoolean() ? new Digest(in.readLong(), in.readUTF()) : null,
+        readKeyIds(in));
+  }
+
+  /** Older nodes do not send this field. */
+  private static List<String> readKeyIds(DataInputStream in) throws IOException {
+    String ids = in.available() > 0 ? in.readUTF() : "";
+    return ids.isEmpty() ? List.of() : List.of(ids.split(","));
+  }
+}

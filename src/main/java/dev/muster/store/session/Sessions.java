@@ -1,0 +1,162 @@
+package dev.muster.store.session;
+
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.PlainText;
+import dev.muster.store.core.Refusal;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.Session;
+import dev.muster.store.core.State;
+import dev.muster.store.leader.Heartbeats;
+import dev.muster.store.replicated.RejectedException;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.RetryLoop;
+import dev.muster.store.replicated.UnavailableException;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Opens, renews and closes sessions. Non-blocking and thread-safe. Futures fail like those of
+ * {@link ReplicatedStore}, or with {@link MusterException} or {@link RejectedException} on a
+ * rejection.
+ */
+public final class Sessions {
+  private static final int OPEN_ATTEMPTS_MAX = 3;
+
+  private final ReplicatedStore store;
+  private final Heartbeats heartbeats;
+  private final SecureRandom random = new SecureRandom();
+
+  public Sessions(ReplicatedStore store, Heartbeats heartbeats) {
+    this.store = store;
+    this.heartbeats = heartbeats;
+  }
+
+  /** A new session. This is the only result that includes its secret. */
+  public record Opened(long id, String secret, long ttlMillis, long revision) {
+    /** Omits the secret. */
+    @Override
+    public String toString() {
+      return "Opened[" + SessionId.format(id) + "]";
+    }
+  }
+
+  public record Closed(long id, long revision) {}
+
+  /**
+   * Opens a session, which expires after its TTL without a heartbeat.
+   *
+   * @throws dev.muster.store.core.LimitExceededException if the TTL or the owner is outside its
+   *     limits
+   * @throws MusterException if the owner is not {@link PlainText}
+   */
+  public CompletableFuture<Opened> open(long ttlMillis, String owner) {
+    PlainText.firstFault(owner)
+        .ifPresent(
+            fault -> {
+              throw SessionErrors.invalidOwner(PlainText.describe(owner, fault));
+            });
+    return RetryLoop.repeat(
+            OPEN_ATTEMPTS_MAX,
+            () -> {
+              Command.OpenSession open = newSession(ttlMillis, owner);
+              return store.submit(open).thenApply(reply -> new OpenAttempt(open, reply));
+            },
+            OpenAttempt::isIdTaken)
+        .thenApply(last -> last.opened(ttlMillis));
+  }
+
+  private record OpenAttempt(Command.OpenSession open, Reply reply) {
+    boolean isIdTaken() {
+      return reply instanceof Reply.Refused refused && refused.why() == Refusal.SESSION_EXISTS;
+    }
+
+    Opened opened(long ttlMillis) {
+      if (reply instanceof Reply.Done done) {
+        return new Opened(
+            open.id(), SessionSecret.format(open.secret()), ttlMillis, done.revision());
+      }
+      throw new RejectedException((Reply.Refused) reply);
+    }
+  }
+
+  /** Returns a command that opens a session with an unguessable id and secret. */
+  public Command.OpenSession newSession(long ttlMillis, String owner) {
+    long id;
+    do {
+      id = random.nextLong() & Long.MAX_VALUE;
+    } while (id == 0);
+    Bytes secret = SessionSecret.random(random);
+    return new Command.OpenSession(id, ttlMillis, owner, secret);
+  }
+
+  /** Authenticates and {@linkplain #renew renews} the session. */
+  public CompletableFuture<Session> keepAlive(long id, String secret) {
+    return authenticate(id, secret)
+        .thenCompose(heartbeats::renew)
+        .thenApply(recorded -> find(store.local(), id));
+  }
+
+  /**
+   * Renews a session that this node has seen, without writing to the Raft log. Yields false if it
+   * has ended, and fails with {@link UnavailableException} if no leader confirms the renewal.
+   */
+  public CompletableFuture<Boolean> renew(long id) {
+    Session session = store.local().sessions().get(id);
+    return session == null
+        ? CompletableFuture.completedFuture(false)
+        : heartbeats.renew(session).thenApply(recorded -> store.local().sessions().containsKey(id));
+  }
+
+  /** Ends the session and deletes the nodes that it owns. */
+  public CompletableFuture<Closed> close(long id, String secret) {
+    return authenticate(id, secret).thenCompose(session -> end(id));
+  }
+
+  /** Like {@link #close}, for a caller that is already authorized. */
+  public CompletableFuture<Closed> end(long id) {
+    return store
+        .submit(new Command.CloseSessions(List.of(), List.of(id)))
+        .thenApply(
+            reply -> {
+              if (reply instanceof Reply.Done done) {
+                return new Closed(id, done.revision());
+              }
+              throw new RejectedException((Reply.Refused) reply);
+            });
+  }
+
+  /** Returns the session, or fails if it does not exist or the secret is wrong. */
+  public CompletableFuture<Session> authenticate(long id, String secret) {
+    return find(id)
+        .thenApply(
+            session -> {
+              if (!SessionSecret.matches(session, secret)) {
+                throw SessionErrors.wrongSecret(id);
+              }
+              return session;
+            });
+  }
+
+  /**
+   * Returns the session, or fails if a linearizable read does not find it. A local miss is not
+   * enough: it may have just been opened on another node.
+   */
+  public CompletableFuture<Session> find(long id) {
+    Session known = store.local().sessions().get(id);
+    if (known != null) {
+      return CompletableFuture.completedFuture(known);
+    }
+    return store.linearizable().thenApply(state -> find(state, id));
+  }
+
+  private static Session find(State state, long id) {
+    Session session = state.sessions().get(id);
+    if (session == null) {
+      throw SessionErrors.noSession(SessionId.format(id));
+    }
+    return session;
+  }
+}

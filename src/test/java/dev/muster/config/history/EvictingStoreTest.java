@@ -1,0 +1,242 @@
+package dev.muster.config.history;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.config.Namespaces;
+import dev.muster.config.Outcome;
+import dev.muster.config.Writes;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Content;
+import dev.muster.config.item.Edit;
+import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.Preconditions;
+import dev.muster.config.item.Publication;
+import dev.muster.config.item.Publisher;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.ReplicatedStore;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.pcollections.TreePMap;
+
+/** Scans run only when a write waits for one, as if the writers were much faster. */
+class EvictingStoreTest {
+  private static final int BUDGET = 1 << 20;
+  private static final Precondition ANY = new Precondition.None();
+
+  private final LocalStore store = new LocalStore(() -> 1, Runnable::run);
+  private final Queue<Runnable> scans = new ArrayDeque<>();
+  private final EvictingStore evicting = new EvictingStore(store, scans::add);
+  private final Configs configs = new Configs(evicting);
+  private ReplicatedStore publishing = evicting;
+  private int scansRun;
+
+  @BeforeEach
+  void createNamespace() {
+    store.submit(new Command.EnableFeature(Feature.BUDGET_RESERVE)).join();
+    setBudget(BUDGET);
+    new Namespaces(evicting).put("n", "", ANY).join();
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1", "1, 30000", "1, 300000", "5000, 1", "5000, 30000", "5000, 300000"})
+  void writingAndDeletingNeverFillsTheCluster(int keys, int bytes) {
+    put("quiet", 1);
+    put("quiet", 1);
+    for (int i = 0; i < 4 * BUDGET / (bytes + 800); i++) {
+      put("key-" + i % keys, bytes);
+      assertTrue(size() <= BUDGET * 0.96, "Other writes have no space");
+      delete("key-" + i % keys);
+    }
+    assertEquals(List.of(2L, 1L), releases("quiet"));
+  }
+
+  @Test
+  void withoutEvictionTheSameLoopFillsTheCluster() {
+    publishing = store;
+    for (int i = 0; i < 9; i++) {
+      put("key", 100_000);
+      delete("key");
+    }
+    assertInstanceOf(Outcome.Refused.class, await(publish("key", 100_000)));
+  }
+
+  @Test
+  void concurrentWritersAllSucceed() {
+    for (int round = 0; round < 20; round++) {
+      List<CompletableFuture<Outcome>> writes = new ArrayList<>();
+      store.holdBack();
+      for (int i = 0; i < 16; i++) {
+        writes.add(publish("key-" + i, 20_000));
+      }
+      store.catchUp();
+      for (int i = 0; i < 16; i++) {
+        assertInstanceOf(Outcome.Written.class, await(writes.get(i)));
+        delete("key-" + i);
+      }
+    }
+  }
+
+  @Test
+  void aBusyItemLosesItsReleasesBeforeAQuietOne() {
+    put("quiet", 10_000);
+    put("quiet", 10_000);
+    for (int i = 0; i < 100; i++) {
+      put("busy", 50_000);
+    }
+    assertEquals(List.of(2L, 1L), releases("quiet"));
+    assertEquals(100, releases("busy").get(0));
+    assertTrue(releases("busy").size() > 10);
+  }
+
+  @Test
+  void aDeletedSecretIsForgottenLast() {
+    await(publish("password", 10, ItemMetadata.NONE.secretIf(true)));
+    delete("password");
+    for (int i = 0; i < 40; i++) {
+      put("busy", 50_000);
+    }
+    assertTrue(evicting.evictions() > 0);
+    assertTrue(Releases.wasSecret(store.local(), "n", "password"));
+  }
+
+  @Test
+  void historyYieldsToDataThatHasNone() {
+    put("old", 200_000);
+    delete("old");
+    put("recent", 200_000);
+    delete("recent");
+    assertTrue(putNode(560_000));
+    runScans();
+    assertEquals(List.of(), releases("old"));
+    assertEquals(List.of(2L, 1L), releases("recent"));
+
+    assertFalse(putNode(1_000_000));
+    runScans();
+    assertTrue(putNode(1_000_000));
+    assertEquals(2, evicting.evictions());
+  }
+
+  @Test
+  void aRestoreSurvivesTheEvictionOfItsHistory() {
+    put("a", 15_000);
+    delete("a");
+    assertTrue(putNode(970_000));
+    assertInstanceOf(
+        Outcome.Written.class, await(configs.rollback("n", "a", 1, Publication.ANONYMOUS, ANY)));
+    assertEquals(1, releases("a").size());
+  }
+
+  @Test
+  void aBudgetFarBelowTheLiveDataEvictsNothing() {
+    setBudget(10 * BUDGET);
+    put("a", 700_000);
+    put("a", 700_000);
+    setBudget(BUDGET);
+    assertInstanceOf(Outcome.Refused.class, await(publish("b", 1)));
+    assertEquals(List.of(2L, 1L), releases("a"));
+  }
+
+  @Test
+  void aClusterFullOfLiveDataRejectsWritesWithoutScanningAgain() {
+    int items = 0;
+    while (await(publish("key-" + items, 5_000)) instanceof Outcome.Written) {
+      items++;
+    }
+    int before = scansRun;
+    for (int i = 0; i < 10; i++) {
+      assertInstanceOf(Outcome.Refused.class, await(publish("more", 5_000)));
+    }
+    assertEquals(before, scansRun);
+    assertEquals(0, evicting.evictions());
+    delete("key-0");
+    put("more", 5_000);
+  }
+
+  private CompletableFuture<Outcome> publish(String item, int bytes) {
+    return publish(item, bytes, ItemMetadata.NONE);
+  }
+
+  /** Skips validation, which would move large contents to another thread. */
+  private CompletableFuture<Outcome> publish(String item, int bytes, ItemMetadata metadata) {
+    Content content = new Content("text/plain", Bytes.utf8("x".repeat(bytes)));
+    var edition =
+        new Edit.Edition(content, metadata, Releases.Action.PUBLISHED, 0, Edit.Check.ALL, true);
+    var attributes = TreePMap.singleton(Configs.CONTENT_TYPE, content.type());
+    return Writes.run(
+        publishing,
+        state -> {
+          List<Change> changes = new ArrayList<>();
+          Publisher.add(
+              state, Configs.path("n", item), edition, attributes, Publication.ANONYMOUS, changes);
+          return new Writes.Decision.Submit(
+              new Command.Transact(List.of(), changes),
+              reply -> Preconditions.written(reply, Outcome.Effect.CREATED, null));
+        });
+  }
+
+  private void put(String item, int bytes) {
+    assertInstanceOf(Outcome.Written.class, await(publish(item, bytes)));
+  }
+
+  private void delete(String item) {
+    assertInstanceOf(
+        Outcome.Deleted.class, await(configs.delete("n", item, Publication.ANONYMOUS, ANY)));
+  }
+
+  private boolean putNode(int bytes) {
+    Change put = new Change.Put(Path.of("/node"), Bytes.wrap(new byte[bytes]), TreePMap.empty());
+    return evicting.submit(new Command.Transact(List.of(), List.of(put))).join()
+        instanceof Reply.Done;
+  }
+
+  private Outcome await(CompletableFuture<Outcome> write) {
+    if (!write.isDone()) {
+      runScans();
+    }
+    return write.join();
+  }
+
+  private void runScans() {
+    for (Runnable scan = scans.poll(); scan != null; scan = scans.poll()) {
+      scansRun++;
+      scan.run();
+    }
+  }
+
+  private void setBudget(long bytes) {
+    store.submit(new Command.SetDataBudget(bytes)).join();
+  }
+
+  private long size() {
+    return store.local().tree().root().subtreeBytes();
+  }
+
+  private List<Long> releases(String item) {
+    return Releases.page(store.local(), "n", item, Long.MAX_VALUE, 1_000).releases().stream()
+        .map(Releases.Release::number)
+        .toList();
+  }
+}

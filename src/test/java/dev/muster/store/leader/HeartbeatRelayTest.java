@@ -1,0 +1,249 @@
+package dev.muster.store.leader;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.store.core.Reply;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.MemoryPeers;
+import dev.muster.store.replicated.Peers;
+import dev.muster.store.replicated.UnansweredException;
+import dev.muster.store.replicated.UnavailableException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The follower n2 renews session 1 on the leader n1. */
+class HeartbeatRelayTest {
+  private static final long TTL = 15_000;
+
+  private final LocalStore log = new LocalStore(() -> 1_000, Runnable::run);
+  private final LeadingStore n1 = new LeadingStore(log, "n1");
+  private final LeadingStore n2 = new LeadingStore(log, "n2");
+  private final SessionExpiry expiry = new SessionExpiry(n1);
+  private final Network network = new Network();
+  private final Queue<Runnable> retries = new ArrayDeque<>();
+  private long now;
+  private final HeartbeatRelay leader =
+      new HeartbeatRelay(n1, network, expiry, () -> now, retries::add);
+  private final HeartbeatRelay follower =
+      new HeartbeatRelay(n2, network, new SessionExpiry(n2), () -> now, retries::add);
+
+  @BeforeEach
+  void start() {
+    n2.leads("n1", 1);
+    n1.open(1, TTL);
+    leader.start();
+    expiry.begin(claim("n1"));
+    expiry.tick(0);
+  }
+
+  @AfterEach
+  void close() {
+    log.close();
+  }
+
+  @Test
+  void acknowledgesOnceTheLeaderHasRecordedTheRenewal() {
+    expiry.tick(TTL - 500);
+    long revision = log.local().revision();
+    CompletableFuture<Void> renewal = renew(1);
+    assertFalse(renewal.isDone());
+    assertEquals(OptionalLong.of(500), leader.millisLeft(1));
+
+    network.deliver();
+    assertAcknowledged(renewal);
+    assertEquals(OptionalLong.of(TTL), leader.millisLeft(1));
+    assertEquals(OptionalLong.empty(), follower.millisLeft(1));
+    assertEquals(revision, log.local().revision());
+  }
+
+  @Test
+  void waitsForAnExpiryInFlightAndReportsTheSessionGone() {
+    n1.slow();
+    expiry.tick(TTL + 250);
+    expiry.tick(TTL + 500);
+    assertEquals(1, n1.closes().size());
+
+    CompletableFuture<Void> renewal = renew(1);
+    network.deliver();
+    assertFalse(renewal.isDone());
+    n1.arrive();
+    retry();
+    assertTrue(renewal.isDone() && !renewal.isCompletedExceptionally());
+    assertNull(log.local().sessions().get(1L));
+  }
+
+  @Test
+  void aDeposedLeaderCannotAcknowledge() {
+    claim("n3");
+    CompletableFuture<Void> renewal = renew(1);
+    network.deliver();
+    assertFalse(renewal.isDone());
+    now += TTL / 3;
+    retry();
+    assertUnavailable(renewal);
+  }
+
+  @Test
+  void aSuccessorOutwaitsWhatAPartitionedLeaderAcknowledges() {
+    renew(1);
+    network.deliver();
+    log.stall();
+    now += HeartbeatRelay.CONFIRMATION_MILLIS - 1;
+    CompletableFuture<Void> last = renew(1);
+    network.deliver();
+    assertAcknowledged(last);
+    now++;
+    CompletableFuture<Void> tooLate = renew(1);
+    network.deliver();
+    assertFalse(tooLate.isDone());
+
+    try (var majority = new LocalStore(() -> 1_000, Runnable::run)) {
+      var n3 = new LeadingStore(majority, "n3");
+      var successor = new SessionExpiry(n3);
+      n3.open(1, TTL);
+      successor.begin(new LeaderTerm(1));
+      successor.tick(0);
+      successor.tick(TTL + 1);
+      assertEquals(List.of(), n3.closes());
+      successor.tick(TTL + 1 + LeaderTasks.TICK_MILLIS);
+      assertEquals(1, n3.closes().size());
+    }
+  }
+
+  @Test
+  void aPartitionedFollowerCannotAcknowledge() {
+    network.failure = UnansweredException.Reason.TIMEOUT;
+    CompletableFuture<Void> renewal = renew(1);
+    now += TTL / 3;
+    network.deliver();
+    assertUnavailable(renewal);
+  }
+
+  @Test
+  void waitsThroughAnElection() {
+    expiry.end();
+    n2.leads(null, 2);
+    CompletableFuture<Void> renewal = renew(1);
+    n2.leads("n1", 2);
+    retry();
+    assertFalse(renewal.isDone(), "the new leader has not claimed its tasks");
+    expiry.begin(claim("n1"));
+    retry();
+    assertAcknowledged(renewal);
+  }
+
+  @Test
+  void failsAtOnceOnANodeThatHasLongKnownNoLeader() {
+    n2.leads(null, 2);
+    assertFalse(renew(1).isDone());
+    now += HeartbeatRelay.LEADERLESS_MILLIS_MAX;
+    assertUnavailable(renew(1));
+  }
+
+  @Test
+  void renewalsThatArriveDuringABatchShareTheNextOnes() {
+    List<CompletableFuture<Void>> renewals = new ArrayList<>();
+    for (int i = 0; i < HeartbeatRelay.BATCH_MAX + 3; i++) {
+      renewals.add(renew(1));
+    }
+    network.deliver();
+    assertEquals(List.of(1, HeartbeatRelay.BATCH_MAX, 2), network.batchSizes);
+    renewals.forEach(this::assertAcknowledged);
+  }
+
+  @Test
+  void sendsAMessageToALeaderOfTheLastRelease() {
+    network.failure = UnansweredException.Reason.NOT_UNDERSTOOD;
+    expiry.tick(TTL - 500);
+    CompletableFuture<Void> renewal = renew(1);
+    network.deliver();
+    assertAcknowledged(renewal);
+    assertEquals(OptionalLong.of(TTL), leader.millisLeft(1));
+  }
+
+  @Test
+  void ignoresMalformedMessagesAndUnknownSessions() {
+    network.toLeader(Peers.Topic.HEARTBEATS, new byte[] {1, 2, 3});
+    network.toLeader(Peers.Topic.HEARTBEATS, new byte[] {0, 0, 0, 0, 0, 0, 0, 5, 0});
+    assertEquals(1, expiry.known());
+  }
+
+  private CompletableFuture<Void> renew(long session) {
+    return follower.renew(log.local().sessions().get(session));
+  }
+
+  private void retry() {
+    retries.remove().run();
+    network.deliver();
+  }
+
+  private LeaderTerm claim(String node) {
+    Reply reply = log.submitElsewhere(LeaderTerm.claim(log.local(), node, 1));
+    return new LeaderTerm(((Reply.Done) reply).revision());
+  }
+
+  private void assertAcknowledged(CompletableFuture<Void> renewal) {
+    assertTrue(renewal.isDone() && !renewal.isCompletedExceptionally(), renewal::toString);
+    assertTrue(log.local().sessions().containsKey(1L));
+  }
+
+  private static void assertUnavailable(CompletableFuture<Void> renewal) {
+    assertInstanceOf(
+        UnavailableException.class, renewal.handle((done, failure) -> failure).getNow(null));
+  }
+
+  /** Holds requests to n1 until the test delivers them. */
+  private static final class Network extends MemoryPeers {
+    final List<Integer> batchSizes = new ArrayList<>();
+    private final Queue<CompletableFuture<Void>> inFlight = new ArrayDeque<>();
+    private Consumer<byte[]> messages;
+    UnansweredException.Reason failure;
+
+    Network() {
+      super("n1");
+    }
+
+    void deliver() {
+      while (!inFlight.isEmpty()) {
+        inFlight.remove().complete(null);
+      }
+    }
+
+    @Override
+    public CompletableFuture<byte[]> ask(
+        String node, Topic topic, byte[] request, Duration timeout) {
+      batchSizes.add(request.length / Long.BYTES);
+      var delivery = new CompletableFuture<Void>();
+      inFlight.add(delivery);
+      return delivery.thenCompose(
+          delivered ->
+              failure == null
+                  ? super.ask(node, topic, request, timeout)
+                  : CompletableFuture.failedFuture(new UnansweredException(node, failure)));
+    }
+
+    @Override
+    public boolean toLeader(Topic topic, byte[] message) {
+      messages.accept(message);
+      return true;
+    }
+
+    @Override
+    public void onMessage(Topic topic, Consumer<byte[]> handler) {
+      messages = handler;
+    }
+  }
+}

@@ -1,0 +1,253 @@
+package dev.muster.store.leader;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Feature;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Refusal;
+import dev.muster.store.core.Reply;
+import dev.muster.store.replicated.ClusterMembership.Role;
+import dev.muster.store.replicated.ClusterStatus.Member;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.UnavailableException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class LeaderTasksTest {
+  private final LocalStore log = new LocalStore(() -> 1_000, Runnable::run);
+  private final LeadingStore one = new LeadingStore(log, "n1");
+  private final LeadingStore two = new LeadingStore(log, "n2");
+  private final Recorder first = new Recorder();
+  private final Recorder second = new Recorder();
+  private final LeaderTasks leaderTasks = new LeaderTasks(one, List.of(first));
+  private final LeaderTasks others = new LeaderTasks(two, List.of(second));
+  private long clockMillis = 5_000;
+
+  @AfterEach
+  void close() {
+    leaderTasks.close();
+    others.close();
+    log.close();
+  }
+
+  private void tick(LeaderTasks ticking, long elapsedMillis) {
+    clockMillis += elapsedMillis;
+    ticking.tick(TimeUnit.MILLISECONDS.toNanos(clockMillis));
+  }
+
+  @Test
+  void whoeverLeadsClaimsAndBegins() {
+    tick(leaderTasks, 0);
+    assertEquals(List.of("begin", "tick 0"), first.calls);
+    assertTrue(log.local().settings().has(Feature.BASELINE));
+    assertEquals(
+        "n1 term 1", claimed().data().utf8().strip(), "an operator can read who does the duties");
+    tick(leaderTasks, 250);
+    assertEquals("tick 250", first.last());
+  }
+
+  @Test
+  void enablesAFeatureOnceEveryMemberSupportsIt() {
+    var old = new Member("n2", null, Role.LEARNER, true, null, Set.of(Feature.BASELINE));
+    one.members = List.of(new Member("n1", true, null), old);
+    tick(leaderTasks, 0);
+    assertEquals(Set.of(Feature.BASELINE), log.local().settings().features());
+
+    one.members = List.of(new Member("n1", true, null), new Member("n2", true, null));
+    tick(leaderTasks, 250);
+    assertEquals(Set.of(Feature.values()), log.local().settings().features());
+    int submitted = one.submitted.size();
+    tick(leaderTasks, 250);
+    assertEquals(submitted, one.submitted.size());
+  }
+
+  private Node claimed() {
+    Node node = log.local().tree().find(LeaderTerm.PATH);
+    assertNotNull(node);
+    return node;
+  }
+
+  @Test
+  void whoeverDoesNotLeadDoesNothing() {
+    one.leads("n2", 1);
+    tick(leaderTasks, 0);
+    one.leads(null, 2);
+    tick(leaderTasks, 250);
+    assertEquals(List.of(), first.calls);
+    assertEquals(List.of(), one.submitted);
+  }
+
+  @Test
+  void aPauseOfTheProcessIsNotCounted() {
+    tick(leaderTasks, 0);
+    tick(leaderTasks, 250);
+    tick(leaderTasks, 60_000);
+    assertEquals("tick " + (250 + LeaderTasks.TICK_COUNTED_MILLIS_MAX), first.last());
+  }
+
+  @Test
+  void aNewTermIsANewTenure() {
+    tick(leaderTasks, 0);
+    LeaderTerm before = first.leaderTerm;
+    one.leads("n1", 2);
+    tick(leaderTasks, 250);
+    assertEquals(List.of("begin", "tick 0", "end", "begin", "tick 0"), first.calls);
+    assertTrue(first.leaderTerm.claimedRevision() > before.claimedRevision());
+  }
+
+  @Test
+  void whatAReplacedLeaderHasUnderWayIsRefused() {
+    tick(leaderTasks, 0);
+    one.open(7, 2_000);
+    Command late = new Command.CloseSessions(List.of(first.leaderTerm.fence()), List.of(7L));
+    two.leads("n2", 2);
+    tick(others, 0);
+    Reply.Refused refused = assertInstanceOf(Reply.Refused.class, log.submitElsewhere(late));
+    assertEquals(Refusal.REVISION_CONFLICT, refused.why());
+    assertTrue(log.local().sessions().containsKey(7L));
+    one.leads("n2", 2);
+    tick(leaderTasks, 250);
+    assertEquals("end", first.last());
+  }
+
+  @Test
+  void aClaimThatArrivesLateDoesNotLockOutTheNextLeader() {
+    one.slow();
+    tick(leaderTasks, 0);
+    one.leads("n2", 2);
+    two.leads("n2", 2);
+    tick(others, 0);
+    one.arrive();
+    tick(leaderTasks, 250);
+    tick(others, 250);
+    assertEquals(List.of(), first.calls);
+    one.open(7, 2_000);
+    assertInstanceOf(
+        Reply.Done.class,
+        log.submitElsewhere(
+            new Command.CloseSessions(List.of(second.leaderTerm.fence()), List.of(7L))));
+  }
+
+  @Test
+  void aClaimThatWasOvertakenIsMadeAgain() {
+    one.slow();
+    tick(leaderTasks, 0);
+    tick(others, 0); // n2's, agreed on before n1's
+    one.arrive();
+    tick(leaderTasks, 250); // refused
+    tick(leaderTasks, 250);
+    assertEquals(List.of("begin", "tick 0"), first.calls);
+  }
+
+  @Test
+  void aLeaderWhoseClaimIsGoneClaimsAgain() {
+    tick(leaderTasks, 0);
+    log.submitElsewhere(
+        new Command.Transact(List.of(), List.of(new Change.Delete(LeaderTerm.PATH))));
+    tick(leaderTasks, 250);
+    assertEquals(List.of("begin", "tick 0", "end", "begin", "tick 0"), first.calls);
+  }
+
+  @Test
+  void aClaimThatNoMajorityAnsweredIsMadeAgain() {
+    log.stall();
+    tick(leaderTasks, 0);
+    tick(leaderTasks, 250);
+    assertEquals(1, claims(), "one claim at a time");
+    log.giveUp(UnavailableException.Outcome.UNKNOWN);
+    tick(leaderTasks, 250);
+    tick(leaderTasks, 250);
+    log.resume(); // both happen: the second is refused
+    tick(leaderTasks, 250);
+    tick(leaderTasks, 250);
+    tick(leaderTasks, 250);
+    assertEquals("begin", first.calls.get(0));
+    assertEquals(first.leaderTerm.claimedRevision(), claimed().stat().modifiedRevision());
+  }
+
+  private long claims() {
+    return one.submitted.stream().filter(Command.Transact.class::isInstance).count();
+  }
+
+  @Test
+  void aFullDataBudgetDoesNotKeepTheNextLeaderFromItsDuties() {
+    tick(leaderTasks, 0);
+    log.submitElsewhere(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_MIN));
+    one.put("/full");
+    long room = Limits.DATA_BUDGET_BYTES_MIN - log.local().tree().root().subtreeBytes();
+    one.done(
+        new Command.Transact(
+            List.of(),
+            List.of(new Change.SetData(Path.of("/full"), Bytes.wrap(new byte[(int) room])))));
+    LeadingStore longName = new LeadingStore(log, "a-node-with-a-longer-name");
+    longName.leads("a-node-with-a-longer-name", 123_456_789);
+    try (LeaderTasks next = new LeaderTasks(longName, List.of(second))) {
+      tick(next, 0);
+    }
+    assertEquals(List.of("begin", "tick 0"), second.calls);
+  }
+
+  @Test
+  void aDutyThatFailsDoesNotStopTheOthers() {
+    LeaderTask failing =
+        new LeaderTask() {
+          @Override
+          public void begin(LeaderTerm leaderTerm) {
+            throw new IllegalStateException("on purpose");
+          }
+
+          @Override
+          public void tick(long tenureMillis) {
+            throw new StackOverflowError("on purpose");
+          }
+
+          @Override
+          public void end() {
+            throw new IllegalStateException("on purpose");
+          }
+        };
+    try (LeaderTasks both = new LeaderTasks(one, List.of(failing, first))) {
+      tick(both, 0);
+      one.leads("n2", 2);
+      tick(both, 250);
+    }
+    assertEquals(List.of("begin", "tick 0", "end"), first.calls);
+  }
+
+  private static final class Recorder implements LeaderTask {
+    final List<String> calls = new ArrayList<>();
+    LeaderTerm leaderTerm = new LeaderTerm(-1);
+
+    @Override
+    public void begin(LeaderTerm newTenure) {
+      calls.add("begin");
+      leaderTerm = newTenure;
+    }
+
+    @Override
+    public void tick(long tenureMillis) {
+      calls.add("tick " + tenureMillis);
+    }
+
+    @Override
+    public void end() {
+      calls.add("end");
+    }
+
+    String last() {
+      return calls.get(calls.size() - 1);
+    }
+  }
+}

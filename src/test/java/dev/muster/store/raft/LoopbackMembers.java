@@ -1,0 +1,111 @@
+package dev.muster.store.raft;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.muster.cluster.Ports;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jgroups.protocols.raft.Abstention;
+
+/** Members of clusters within this process, with real logs and sockets. */
+public final class LoopbackMembers {
+  private LoopbackMembers() {}
+
+  /** Three of them, by name: n1, n2 and n3. */
+  public static Map<String, RaftConfig> three(Path directory) {
+    List<String> names = List.of("n1", "n2", "n3");
+    List<Integer> ports = freePorts(names.size());
+    List<String> hosts = hosts(ports);
+    Map<String, RaftConfig> configs = new LinkedHashMap<>();
+    for (int i = 0; i < names.size(); i++) {
+      String name = names.get(i);
+      configs.put(
+          name,
+          new RaftConfig(
+              RaftConfig.CLUSTER,
+              name,
+              names,
+              "127.0.0.1",
+              ports.get(i),
+              hosts,
+              directory.resolve(name),
+              RaftConfig.SNAPSHOT_LOG_BYTES));
+    }
+    return configs;
+  }
+
+  /** Starts all at once, each on its own thread, as none is ready before a majority is. */
+  public static void start(Collection<RaftConfig> configs, Consumer<RaftConfig> start) {
+    CompletableFuture.allOf(
+            configs.stream()
+                .map(
+                    config ->
+                        CompletableFuture.runAsync(
+                            () -> start.accept(config), task -> new Thread(task).start()))
+                .toArray(CompletableFuture<?>[]::new))
+        .join();
+  }
+
+  /** Starts a new cluster and waits for the end of its first start, which needs every member. */
+  public static void found(Collection<RaftConfig> configs, Consumer<RaftConfig> start)
+      throws Exception {
+    start(configs, start);
+    Await.until(
+        "every member votes",
+        () ->
+            configs.stream()
+                .noneMatch(each -> Files.exists(each.directory().resolve(Abstention.MARKER))));
+  }
+
+  /** Whoever leads, once somebody does. */
+  static Stack leader(Collection<Stack> stacks) throws Exception {
+    AtomicReference<Stack> leader = new AtomicReference<>();
+    Await.until(
+        "one leads",
+        () -> {
+          stacks.stream().filter(each -> each.status().leader()).findFirst().ifPresent(leader::set);
+          return leader.get() != null;
+        });
+    return leader.get();
+  }
+
+  /**
+   * Has the leader write texts that are not there yet, and the next one what got lost with it:
+   * members that are held up for a while elect another.
+   */
+  static void write(Collection<Stack> stacks, Collection<Journal> journals, List<String> texts)
+      throws Exception {
+    Callable<Boolean> written =
+        () -> journals.stream().allMatch(journal -> journal.texts().containsAll(texts));
+    long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
+    while (!written.call()) {
+      if (System.nanoTime() > end) {
+        throw new AssertionError("no leader stays for long enough");
+      }
+      Stack leader = leader(stacks);
+      long term = leader.status().term();
+      texts.forEach(text -> leader.propose(text.getBytes(UTF_8), term));
+      Await.until(
+          "all have applied it",
+          () -> written.call() || !leader.status().leader() || leader.status().term() != term);
+    }
+  }
+
+  static List<String> hosts(List<Integer> ports) {
+    return ports.stream().map(port -> "127.0.0.1:" + port).toList();
+  }
+
+  static List<Integer> freePorts(int count) {
+    return Stream.generate(Ports::free).limit(count).toList();
+  }
+}

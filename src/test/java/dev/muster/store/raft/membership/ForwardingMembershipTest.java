@@ -1,0 +1,97 @@
+package dev.muster.store.raft.membership;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.store.core.State;
+import dev.muster.store.raft.membership.MembershipChange.Kind;
+import dev.muster.store.replicated.ClusterMembership;
+import dev.muster.store.replicated.ForwardingStore;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.MembershipException;
+import dev.muster.store.replicated.MembershipException.Reason;
+import dev.muster.store.replicated.MemoryPeers;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.UnavailableException;
+import dev.muster.store.replicated.UnavailableException.Outcome;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A request of two steps never reports that nothing happened once the first has committed. */
+class ForwardingMembershipTest {
+  private final LocalStore local = new LocalStore();
+
+  @AfterEach
+  void close() {
+    local.close();
+  }
+
+  @Test
+  void aReplacementThatLosesItsLeaderAfterThePromotionIsIncomplete() {
+    assertIncomplete(failing(Kind.REMOVE, ChangeFailures.notApplied()).replace("n2", "n4"));
+  }
+
+  @Test
+  void aReplacementWhoseRemovalIsRejectedIsIncomplete() {
+    RuntimeException rejected = ChangeFailures.inProgress();
+    String message = assertIncomplete(failing(Kind.REMOVE, rejected).replace("n2", "n4"));
+    assertTrue(message.contains(rejected.getMessage()), message);
+  }
+
+  @Test
+  void aReplacementIsCompleteIfAnotherRequestRemovedTheVoter() {
+    var gone = new MembershipException(Reason.UNKNOWN_MEMBER, "n2 is not a member.");
+    assertDoesNotThrow(failing(Kind.REMOVE, gone).replace("n2", "n4")::join);
+  }
+
+  @Test
+  void aReplacementWhosePromotionIsRejectedStaysRejected() {
+    var request =
+        failing(Kind.PROMOTE_REPLACEMENT, ChangeFailures.inProgress()).replace("n2", "n4");
+    assertEquals(
+        Reason.CHANGE_IN_PROGRESS,
+        assertInstanceOf(MembershipException.class, failureOf(request)).reason());
+  }
+
+  @Test
+  void aTransferIsNotReportedAsNotDoneAfterTheLeaderSteppedDown() {
+    ReplicatedStore leaderless =
+        new ForwardingStore(local) {
+          @Override
+          public CompletableFuture<State> linearizable() {
+            return failedFuture(new UnavailableException(Outcome.NOT_DONE, "No leader."));
+          }
+        };
+    assertIncomplete(
+        new ForwardingMembership(leaderless, leader(), change -> completedFuture(null))
+            .transferLeadership("n2"));
+  }
+
+  private ClusterMembership failing(Kind step, RuntimeException failure) {
+    return new ForwardingMembership(
+        local,
+        leader(),
+        change -> change.kind() == step ? failedFuture(failure) : completedFuture(null));
+  }
+
+  private MemoryPeers leader() {
+    return new MemoryPeers(local.status().node());
+  }
+
+  private static String assertIncomplete(CompletableFuture<?> request) {
+    var failure = assertInstanceOf(UnavailableException.class, failureOf(request));
+    assertEquals(Outcome.UNKNOWN, failure.outcome());
+    return failure.getMessage();
+  }
+
+  private static Throwable failureOf(CompletableFuture<?> request) {
+    return assertThrows(CompletionException.class, request::join).getCause();
+  }
+}

@@ -1,0 +1,141 @@
+package dev.muster.store.raft.tls;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.muster.cluster.Ports;
+import dev.muster.store.raft.tls.TestAuthority.Wish;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Timeout.ThreadMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Used as JGroups does it. */
+@Timeout(value = 60, threadMode = ThreadMode.SEPARATE_THREAD)
+class MemberSocketsTest {
+  private static final TestAuthority CA = new TestAuthority("members");
+
+  /** More than are heard out at once. */
+  private static final int STRANGERS = 100;
+
+  @TempDir Path directory;
+  private final List<Socket> clients = new ArrayList<>();
+
+  @AfterEach
+  void close() throws IOException {
+    for (Socket client : clients) {
+      client.close();
+    }
+  }
+
+  private MemberSockets sockets(TestAuthority ca, String name) {
+    return new MemberSockets(
+        RenewedCredentials.of(ca.issue(directory.resolve(name), Wish.MEMBER, ca, CA)));
+  }
+
+  private static ServerSocket server(RenewedCredentials credentials) throws IOException {
+    ServerSocket server = new MemberSockets(credentials).createServerSocket("test");
+    server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    return server;
+  }
+
+  private RenewedCredentials credentials() {
+    return RenewedCredentials.of(CA.issue(directory.resolve("server")));
+  }
+
+  private OutputStream connect(Socket client, ServerSocket server) throws IOException {
+    clients.add(client);
+    client.connect(server.getLocalSocketAddress(), 30_000);
+    return client.getOutputStream();
+  }
+
+  @Test
+  void thePortIsFreeOnceTheServerIsClosed() throws Exception {
+    RenewedCredentials credentials = credentials();
+    int port = Ports.free();
+    var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    for (int i = 0; i < 200; i++) {
+      try (ServerSocket server = new MemberSockets(credentials).createServerSocket("test")) {
+        server.bind(address);
+        assertEquals(port, server.getLocalPort());
+      }
+    }
+  }
+
+  /** JGroups accepts one after the other, and waits two seconds for the first words of each. */
+  @Test
+  void strangersAreNeverAcceptedAndKeepNobodyWaiting() throws Exception {
+    try (ServerSocket server = server(credentials())) {
+      for (int i = 0; i < STRANGERS; i++) {
+        connect(new Socket(), server); // says nothing
+      }
+      connect(new Socket(), server).write("no TLS at all".getBytes(UTF_8));
+      MemberSockets others = sockets(new TestAuthority("members"), "stranger");
+      OutputStream stranger = connect(others.createSocket("test"), server);
+      stranger.write("I am ".getBytes(UTF_8));
+      try {
+        stranger.write("a stranger".getBytes(UTF_8));
+      } catch (IOException refused) {
+        // At once, or when it reads.
+      }
+      assertAccepted(sockets(CA, "client"), server);
+    }
+  }
+
+  /** As members do, it tries again: a handshake can take too long where a machine stands still. */
+  private void assertAccepted(MemberSockets member, ServerSocket server) throws Exception {
+    FutureTask<Socket> accepting = new FutureTask<>(server::accept);
+    new Thread(accepting).start();
+    for (int tries = 0; tries < 3 && !accepting.isDone(); tries++) {
+      try {
+        OutputStream out = connect(member.createSocket("test"), server);
+        out.write("I am ".getBytes(UTF_8));
+        out.write("a member".getBytes(UTF_8));
+        accepting.get(10, TimeUnit.SECONDS);
+      } catch (IOException | TimeoutException tooLate) {
+        // and again
+      }
+    }
+    try (Socket accepted = accepting.get(0, TimeUnit.SECONDS)) {
+      accepted.setSoTimeout(20_000);
+      assertEquals("I am a member", new String(accepted.getInputStream().readNBytes(13), UTF_8));
+    }
+  }
+
+  @Test
+  void whoComesFirstAfterARenewalIsShownTheNewCertificate() throws Exception {
+    RenewedCredentials renewed = credentials();
+    try (ServerSocket server = server(renewed)) {
+      assertAccepted(sockets(CA, "client"), server);
+      TestAuthority next = new TestAuthority("members");
+      next.issue(directory.resolve("server"));
+      renewed.look();
+      renewed.look();
+      assertAccepted(
+          new MemberSockets(RenewedCredentials.of(next.issue(directory.resolve("next")))), server);
+    }
+  }
+
+  @Test
+  void whoSaysNothingIsNotListenedToForLong() throws IOException {
+    try (ServerSocket server = server(credentials());
+        Socket silent = new Socket()) {
+      connect(silent, server);
+      silent.setSoTimeout(20_000);
+      assertEquals(-1, silent.getInputStream().read());
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package dev.muster.store.replicated;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.store.core.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class TurnsTest {
+  private static final Path PLACE = Path.of("/a");
+
+  private final Turns turns = new Turns();
+  private final List<String> begun = new ArrayList<>();
+
+  private CompletableFuture<String> work(String name, CompletableFuture<String> until) {
+    return turns.run(
+        PLACE,
+        () -> {
+          begun.add(name);
+          return until;
+        });
+  }
+
+  @Test
+  void oneBeginsWhenTheOneBeforeIsDone() {
+    CompletableFuture<String> first = new CompletableFuture<>();
+    CompletableFuture<String> one = work("one", first);
+    CompletableFuture<String> two = work("two", CompletableFuture.completedFuture("2"));
+    assertEquals(List.of("one"), begun);
+    assertFalse(two.isDone());
+
+    first.complete("1");
+
+    assertEquals("1", one.join());
+    assertEquals("2", two.join());
+    assertEquals(List.of("one", "two"), begun);
+    assertEquals(0, turns.busy());
+  }
+
+  @Test
+  void whatFailsIsPassedOver() {
+    CompletableFuture<String> first = new CompletableFuture<>();
+    CompletableFuture<String> one = work("one", first);
+    CompletableFuture<String> two =
+        turns.run(
+            PLACE,
+            () -> {
+              throw new IllegalStateException("refused");
+            });
+    CompletableFuture<String> three = work("three", CompletableFuture.completedFuture("3"));
+
+    first.completeExceptionally(new IllegalStateException("failed"));
+
+    assertTrue(one.isCompletedExceptionally());
+    assertTrue(two.isCompletedExceptionally());
+    assertEquals("3", three.join());
+    assertEquals(0, turns.busy());
+  }
+
+  @Test
+  void anotherPlaceDoesNotWait() {
+    work("one", new CompletableFuture<>());
+    CompletableFuture<String> other =
+        turns.run(Path.of("/b"), () -> CompletableFuture.completedFuture("other"));
+    assertEquals("other", other.join());
+    assertEquals(1, turns.busy());
+  }
+
+  @Test
+  void manyThatEndAtOnceNeedNoStack() {
+    CompletableFuture<String> first = new CompletableFuture<>();
+    work("first", first);
+    CompletableFuture<String> last = CompletableFuture.completedFuture("");
+    for (int i = 0; i < 200_000; i++) {
+      last = turns.run(PLACE, () -> CompletableFuture.failedFuture(new IllegalStateException()));
+    }
+    first.complete("1");
+    assertTrue(last.isCompletedExceptionally());
+    assertEquals(0, turns.busy());
+  }
+
+  @Test
+  void whoeverIsToldMayComeAgain() {
+    CompletableFuture<String> first = new CompletableFuture<>();
+    CompletableFuture<String> again =
+        work("one", first)
+            .thenCompose(told -> work("again", CompletableFuture.completedFuture("2")));
+    first.complete("1");
+    assertEquals("2", again.join());
+  }
+
+  @Test
+  void neverAreTwoAtWork() throws Exception {
+    AtomicInteger atWork = new AtomicInteger();
+    AtomicInteger most = new AtomicInteger();
+    CountDownLatch done = new CountDownLatch(4_000);
+    List<Thread> threads = new ArrayList<>();
+    for (int t = 0; t < 4; t++) {
+      Thread thread =
+          new Thread(
+              () -> {
+                for (int i = 0; i < 1_000; i++) {
+                  var unused =
+                      turns
+                          .run(
+                              PLACE,
+                              () -> {
+                                most.accumulateAndGet(atWork.incrementAndGet(), Math::max);
+                                return CompletableFuture.supplyAsync(atWork::decrementAndGet);
+                              })
+                          .whenComplete((value, failure) -> done.countDown());
+                }
+              });
+      threads.add(thread);
+      thread.start();
+    }
+    assertTrue(done.await(30, TimeUnit.SECONDS));
+    for (Thread thread : threads) {
+      thread.join();
+    }
+    assertEquals(1, most.get());
+    assertEquals(0, turns.busy());
+  }
+}

@@ -1,0 +1,470 @@
+package dev.muster.subscription;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.LocalStore;
+import dev.muster.store.replicated.MemoryPeers;
+import dev.muster.store.replicated.Peers;
+import dev.muster.subscription.Client.Piece;
+import dev.muster.subscription.ListenedPage.Line;
+import dev.muster.subscription.ListenedPage.Spot;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.pcollections.TreePMap;
+
+/** Two nodes that share a ledger; the first is asked. */
+@Timeout(60)
+class ClusterListenersTest {
+  private static final String FOLDER = "/config/shop/";
+
+  private final LocalStore store = new LocalStore();
+  private final AtomicLong clock = new AtomicLong(1_000);
+  private final MemoryPeers peers = new MemoryPeers("local");
+  private final MemoryPeers secondPeers = peers.join("n2");
+  private final Member first = new Member(peers);
+  private final Member second = new Member(secondPeers);
+
+  private final class Member {
+    final Listeners own = new Listeners(clock::get);
+    final Subscribers subscribers;
+    final ClusterListeners all;
+
+    Member(MemoryPeers its) {
+      subscribers = new Subscribers(store, its.self(), clock::get);
+      all =
+          new ClusterListeners(
+              store, its, own, subscribers, ClusterListenersTest::revision, clock::get);
+      all.listen();
+    }
+
+    Subscription polls(String client, Followed followed) {
+      return own.follow(named(client), Kind.POLL, "", followed);
+    }
+
+    void polled(String client, Followed followed, long told) {
+      Subscription seat = polls(client, followed);
+      seat.told(told);
+      seat.leave();
+    }
+
+    void close() {
+      all.close();
+      subscribers.close();
+    }
+  }
+
+  /** What a poll for many follows. */
+  private static final class Many implements Followed {
+    private final String[] paths;
+    private final long[] revisions;
+    private final int weight;
+
+    Many(String[] paths, long[] revisions, int weight) {
+      this.paths = paths;
+      this.revisions = revisions;
+      this.weight = weight;
+    }
+
+    static Many of(Map<String, Long> known) {
+      Map<String, Long> sorted = new TreeMap<>(known);
+      return new Many(
+          sorted.keySet().stream().map(name -> FOLDER + name).toArray(String[]::new),
+          sorted.values().stream().mapToLong(Long::longValue).toArray(),
+          sorted.size());
+    }
+
+    @Override
+    public int size() {
+      return paths.length;
+    }
+
+    @Override
+    public String path(int index) {
+      return paths[index];
+    }
+
+    @Override
+    public long revision(int index) {
+      return revisions[index];
+    }
+
+    @Override
+    public int indexOf(String path) {
+      return Arrays.binarySearch(paths, path);
+    }
+
+    @Override
+    public Object sameItems() {
+      return paths;
+    }
+
+    @Override
+    public int hashOfItems() {
+      return Arrays.hashCode(paths);
+    }
+
+    @Override
+    public int weight() {
+      return weight;
+    }
+  }
+
+  @AfterEach
+  void close() {
+    first.close();
+    second.close();
+    store.close();
+  }
+
+  private static ClientIdentity named(String client) {
+    return new ClientIdentity(client, "10.0.0.1", "test");
+  }
+
+  /** An item is what has data; others are folders. */
+  private static long revision(State state, Path path) {
+    Node node = state.tree().find(path);
+    return node == null || node.data().length() == 0 ? 0 : node.stat().modifiedRevision();
+  }
+
+  private long put(String item) throws Exception {
+    Path path = Path.of(FOLDER + item);
+    for (int depth = 1; depth < path.depth(); depth++) {
+      if (store.local().tree().find(path.ancestor(depth)) == null) {
+        submit(new Change.Put(path.ancestor(depth), Bytes.EMPTY, TreePMap.empty()));
+      }
+    }
+    return submit(new Change.Put(path, Bytes.utf8("" + System.nanoTime()), TreePMap.empty()));
+  }
+
+  private long submit(Change change) throws Exception {
+    Reply reply = store.submit(new Command.Transact(List.of(), List.of(change))).get();
+    return ((Reply.Done) reply).revision();
+  }
+
+  private static Followed item(String name, long revision) {
+    return Followed.item(FOLDER + name, revision);
+  }
+
+  private ItemListeners of(String item) throws Exception {
+    return first.all.ofItem(Path.of(FOLDER + item), 100).get(30, TimeUnit.SECONDS);
+  }
+
+  private Clients clients(@Nullable String search, boolean behind) throws Exception {
+    return first.all.clients(new Client.Wish(search, behind, 100)).get(30, TimeUnit.SECONDS);
+  }
+
+  private static List<String> names(ItemListeners listeners) {
+    return listeners.some().stream()
+        .map(each -> each.standing().identity().client() + "@" + each.standing().node())
+        .toList();
+  }
+
+  private static List<String> names(Clients clients) {
+    return clients.some().stream().map(each -> String.valueOf(each.identity().client())).toList();
+  }
+
+  @Test
+  void allWaysOfFollowingCountOnAllNodes() throws Exception {
+    long a = put("x/a");
+    first.polls("poll", item("x/a", a));
+    second.polls("many", Many.of(Map.of("x/a", a, "x/b", 0L)));
+    second.own.follow(named("stream"), Kind.STREAM, "", Followed.prefix(FOLDER + "x/", a)).told(a);
+    second.polls("other", item("x/b", 0));
+    second.own.follow(named("elsewhere"), Kind.STREAM, "", Followed.prefix(FOLDER + "y", a));
+    ItemListeners found = of("x/a");
+    assertEquals(List.of("many@n2", "poll@local", "stream@n2"), names(found));
+    assertEquals(3, found.total());
+    assertEquals(0, found.behind());
+    assertEquals(FOLDER + "x/", found.some().get(2).prefix(FOLDER + "x/a"));
+    assertNull(found.some().get(0).prefix(FOLDER + "x/a"));
+    assertEquals(
+        List.of("elsewhere", "many", "other", "poll", "stream"), names(clients(null, false)));
+  }
+
+  @Test
+  void aNodeThatDoesNotAnswerIsNamed() throws Exception {
+    first.polls("a", item("a", 0));
+    second.polls("b", item("a", 0));
+    secondPeers.hang(true);
+    assertEquals(Set.of("n2"), of("a").silentNodes());
+    assertEquals(List.of("a@local"), names(of("a")));
+    assertEquals(Set.of("n2"), page(null, 10).silentNodes());
+    assertEquals(Set.of("n2"), clients(null, false).silentNodes());
+    secondPeers.hang(false);
+    assertEquals(Set.of(), of("a").silentNodes());
+  }
+
+  @Test
+  void whoHasTheOldestComesFirst() throws Exception {
+    long one = put("a");
+    long two = put("a");
+    long three = put("a");
+    second.polls("now", item("a", three));
+    second.polled("late", item("a", two), three);
+    first.polled("latest", Many.of(Map.of("a", one)), three);
+    first.polled("unsaid", item("a", Followed.UNSAID), three);
+    ItemListeners found = of("a");
+    assertEquals(List.of("latest@local", "late@n2", "now@n2", "unsaid@local"), names(found));
+    assertEquals(2, found.behind());
+    assertEquals(List.of("latest", "late"), names(clients(null, true)));
+    second.polls("late", item("a", three));
+    first.polls("latest", Many.of(Map.of("a", three)));
+    assertEquals(0, of("a").behind());
+    assertEquals(4, of("a").total(), "they are the same as before");
+    submit(new Change.Delete(Path.of(FOLDER + "a")));
+    assertEquals(2, of("a").behind(), "those who wait for it alone, and have not been told yet");
+  }
+
+  @Test
+  void aStreamHasWhatItWasSent() throws Exception {
+    Subscription seat = second.own.follow(named("s"), Kind.STREAM, "", item("a", Followed.UNSAID));
+    seat.told(put("a"));
+    assertEquals(0, of("a").behind());
+    long current = put("a");
+    assertEquals(1, of("a").behind());
+    seat.told(current);
+    assertEquals(0, of("a").behind());
+    seat.leave();
+    assertEquals(0, of("a").total(), "it is gone");
+  }
+
+  @Test
+  void whoWasAnsweredIsRememberedForAWhile() throws Exception {
+    first.polled("a", item("a", 0), 1);
+    first.polls("gone", item("a", 0)).leave();
+    clock.addAndGet(SubscriberLimits.REMEMBERED_MILLIS - 1);
+    first.all.tick();
+    assertEquals(List.of("a@local"), names(of("a")));
+    clock.incrementAndGet();
+    first.all.tick();
+    assertEquals(0, of("a").total());
+    assertEquals(0, first.own.size());
+  }
+
+  @Test
+  void whoGoesToAnotherNodeIsForgottenWhereItWas() throws Exception {
+    long old = put("a");
+    second.polled("moves", item("a", old), put("a"));
+    second.polled("stays", item("a", old), 1);
+    assertEquals(2, of("a").behind());
+    first.polls("moves", item("b", 0));
+    first.all.tick();
+    assertEquals(List.of("stays@n2"), names(of("a")));
+    assertEquals(1, second.own.size());
+  }
+
+  @Test
+  void pollsForManyTakeEachOthersPlace() {
+    first.polled("a", Many.of(Map.of("a", 0L, "b", 0L)), 1);
+    first.polled("a", Many.of(Map.of("a", 0L, "b", 0L, "c", 0L)), 1);
+    assertEquals(1, first.own.size(), "it follows one more now");
+    ClientIdentity nobody = new ClientIdentity(null, "10.0.0.9", "curl");
+    for (int i = 0; i < 3; i++) {
+      first.own.follow(nobody, Kind.POLL, "", Many.of(Map.of("a", 0L)));
+    }
+    assertEquals(4, first.own.size(), "those without a name are counted");
+  }
+
+  @Test
+  void whoeverThereIsNoRoomForIsCounted() throws Exception {
+    List<Subscription> seats = new ArrayList<>();
+    for (int i = 0; i < SubscriberLimits.LISTENERS_MAX + 2; i++) {
+      seats.add(first.polls("c" + i, item("a", 0)));
+    }
+    assertEquals(SubscriberLimits.LISTENERS_MAX, first.own.size());
+    Present present = new Present(store.local(), ClusterListenersTest::revision, 1_000, "local");
+    ItemListeners found = ItemListeners.of(first.own, present, FOLDER + "a", 100, new TreeSet<>());
+    assertEquals(SubscriberLimits.LISTENERS_MAX, found.total());
+    assertEquals(100, found.some().size());
+    assertEquals(2, found.notKept());
+    seats.forEach(Subscription::leave);
+    assertEquals(0, first.own.size());
+    clock.addAndGet(SubscriberLimits.REMEMBERED_MILLIS);
+    assertEquals(0, of("a").notKept());
+  }
+
+  @Test
+  void whatIsKeptOfThoseAwayIsBounded() {
+    int weight = SubscriberLimits.AWAY_ITEMS_MAX / 2;
+    Many large = new Many(new String[] {FOLDER + "a"}, new long[1], weight);
+    for (int i = 0; i < 3; i++) {
+      first.polled("c" + i, large, 1);
+    }
+    assertEquals(2, first.own.size());
+    assertEquals(1, first.own.notKept());
+    first.polled("c0", large, 1);
+    assertEquals(2, first.own.size(), "it has given its place back");
+    Many shared = new Many(large.paths, large.revisions, 0);
+    first.polled("d", shared, 1);
+    assertEquals(3, first.own.size());
+  }
+
+  // ---- pages
+
+  private ListenedPage page(@Nullable Spot after, int limit) throws Exception {
+    return page("", after, limit);
+  }
+
+  private ListenedPage page(String prefix, @Nullable Spot after, int limit) throws Exception {
+    return first
+        .all
+        .listened(new ListenedPage.Wish(FOLDER, prefix, after, limit))
+        .get(30, TimeUnit.SECONDS);
+  }
+
+  private List<Line> pages(String prefix, int limit) throws Exception {
+    List<Line> lines = new ArrayList<>();
+    Spot after = null;
+    while (true) {
+      ListenedPage page = page(prefix, after, limit);
+      assertTrue(page.lines().size() <= limit);
+      lines.addAll(page.lines());
+      if (!page.more()) {
+        return lines;
+      }
+      after = page.lines().get(page.lines().size() - 1).spot();
+    }
+  }
+
+  /** Whoever follows what, in pages of whatever size: as if each were counted by itself. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  void pagesTellEachListenerOfEachItemOnce(long seed) throws Exception {
+    Random random = new Random(seed);
+    List<String> names = List.of("a", "a/b", "a-b", "a/c", "b", "b/a", "b/a/c", "c", "d");
+    Map<String, Long> current = new TreeMap<>();
+    for (String name : names) {
+      current.put(name, random.nextBoolean() ? put(name) : 0L);
+    }
+    long newest = put("z");
+    TreeMap<Spot, int[]> expected = new TreeMap<>();
+    Many shared = Many.of(current);
+    for (int i = 0; i < 40; i++) {
+      Member member = random.nextBoolean() ? first : second;
+      if (random.nextInt(4) == 0) {
+        String prefix = List.of("", "a", "a/", "b/").get(random.nextInt(4));
+        member.polls("c" + i, Followed.prefix(FOLDER + prefix, newest));
+        expected.computeIfAbsent(new Spot(prefix, true), spot -> new int[2])[0]++;
+        continue;
+      }
+      Map<String, Long> known = new TreeMap<>();
+      for (String name : names) {
+        if (random.nextInt(3) == 0) {
+          known.put(name, random.nextBoolean() ? current.get(name) : 1L);
+        }
+      }
+      boolean isShared = known.isEmpty();
+      member.polled("c" + i, isShared ? shared : Many.of(known), newest);
+      (isShared ? current : known)
+          .forEach(
+              (name, has) -> {
+                int[] count = expected.computeIfAbsent(new Spot(name, false), spot -> new int[2]);
+                count[0]++;
+                count[1] += has.equals(current.get(name)) ? 0 : 1;
+              });
+    }
+    for (String prefix : List.of("", "a", "b/")) {
+      List<Line> lines = new ArrayList<>();
+      expected.forEach(
+          (spot, count) -> {
+            if (spot.name().startsWith(prefix)) {
+              lines.add(new Line(spot, count[0], count[1]));
+            }
+          });
+      for (int limit : new int[] {1, 2, 3, 100}) {
+        assertEquals(lines, pages(prefix, limit));
+      }
+    }
+  }
+
+  @Test
+  void whatIsTooLongForAnAnswerComesWithTheNextPages() throws Exception {
+    Map<String, Long> known = new TreeMap<>();
+    for (int i = 0; i < 1_000; i++) {
+      known.put(String.format("%04d", i) + "\u20AC".repeat(500), 0L);
+    }
+    second.polls("a", Many.of(known));
+    ListenedPage page = page(null, 1_000);
+    assertTrue(page.more());
+    assertEquals(Set.of(), page.silentNodes());
+    assertEquals(1_000, pages("", 1_000).size());
+  }
+
+  // ---- clients
+
+  @Test
+  void aClientIsShownWithAllThatItFollows() throws Exception {
+    long a = put("a");
+    long b = put("b");
+    Path cart = Path.of("/services/shop/cart");
+    first.polls("app", item("a", a));
+    first.polled("app", Many.of(Map.of("b", a, "c", 0L)), b);
+    second.subscribers.follow(cart, named("app"), Kind.STREAM, "", 0L);
+    second.polls("other", item("a", a));
+    Clients found = clients(null, false);
+    assertEquals(List.of("app", "other"), names(found));
+    assertEquals(2, found.total());
+    Client app = found.some().get(0);
+    assertTrue(app.connected());
+    assertEquals(4, app.follows());
+    assertEquals(1, app.behind());
+    assertEquals(new Piece(Client.Sort.ITEM, FOLDER + "b", a, b, true), app.some().get(0));
+    assertTrue(app.some().contains(new Piece(Client.Sort.SERVICE, cart.toString(), 0, 0, false)));
+    assertEquals(4, app.some().size());
+  }
+
+  @Test
+  void clientsAreFoundByAPartOfNameAddressAndAgent() throws Exception {
+    first.polls("Cart-1", item("a", 0));
+    second.own.follow(new ClientIdentity(null, "10.7.7.7", "Curl/8"), Kind.POLL, "", item("a", 0));
+    assertEquals(List.of("Cart-1"), names(clients("cart", false)));
+    assertEquals(List.of("null"), names(clients("7.7", false)));
+    assertEquals(List.of("null"), names(clients("cURL", false)));
+    assertEquals(0, clients("cur-", false).total());
+    assertEquals(0, clients(null, true).total());
+  }
+
+  @Test
+  void ofManyClientsWithMuchAnAnswerTellsWhatFits() {
+    List<Piece> pieces =
+        Collections.nCopies(
+            SubscriberLimits.OF_CLIENT_TOLD_MAX,
+            new Piece(Client.Sort.ITEM, FOLDER + "x".repeat(1_000), 1, 2, true));
+    List<Client> some = new ArrayList<>();
+    for (int i = 0; i < SubscriberLimits.LISTED_MAX; i++) {
+      ClientIdentity identity = new ClientIdentity("c" + i, "10.0.0.1", "\u00E4".repeat(128));
+      some.add(new Client(new Client.Latest(identity, Kind.POLL, "n", 0), true, 20, 20, 2, pieces));
+    }
+    byte[] bytes = ListenerWire.encode(new Clients(some, 5_000, 0, new TreeSet<>()));
+    assertTrue(bytes.length <= Peers.ANSWER_BYTES_MAX, bytes.length + " bytes");
+    Clients read = ListenerWire.clients(bytes, "n");
+    assertEquals(names(new Clients(some, 0, 0, new TreeSet<>())), names(read));
+    assertEquals(20, read.some().get(999).follows());
+    assertFalse(read.some().get(0).some().isEmpty());
+  }
+}

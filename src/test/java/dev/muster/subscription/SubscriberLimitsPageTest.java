@@ -1,0 +1,36 @@
+package dev.muster.subscription;
+
+import static dev.muster.LimitsPage.number;
+import static dev.muster.LimitsPage.row;
+
+import dev.muster.LimitsPage;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Checks {@code docs/limits.md} against the constants in the code. */
+class SubscriberLimitsPageTest {
+  private static List<String> rows() {
+    return List.of(
+        row("Client name", number(SubscriberLimits.CLIENT_LENGTH_MAX) + " characters"),
+        row(
+            "`User-Agent` or query identifying a subscriber (then truncated and hashed)",
+            number(SubscriberLimits.TEXT_LENGTH_MAX) + " characters"),
+        row("Subscribers per service", number(SubscriberLimits.PER_PATH_MAX)),
+        row("Subscribers in total", number(SubscriberLimits.IN_ALL_MAX)),
+        row(
+            "Seconds a disconnected subscriber is retained",
+            number(SubscriberLimits.REMEMBERED_MILLIS / 1_000)),
+        row("Concurrent drain waits", number(SubscriberLimits.PROOFS_AT_ONCE_MAX)),
+        row("Unconfirmed subscribers listed", number(SubscriberLimits.OPEN_TOLD_MAX)),
+        row("Tracked configuration watches", number(SubscriberLimits.LISTENERS_MAX)),
+        row(
+            "Items tracked between polls (shared lists count once)",
+            number(SubscriberLimits.AWAY_ITEMS_MAX)),
+        row("Watches listed per client", number(SubscriberLimits.OF_CLIENT_TOLD_MAX)));
+  }
+
+  @Test
+  void documentsLimits() {
+    LimitsPage.assertTells("limits.md", "Subscribers, per node", rows());
+  }
+}
