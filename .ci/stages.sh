@@ -19,10 +19,10 @@ kill_descendants() {
   done
 }
 
-# Ends a stage that cannot run on this machine.
-skip() {
-  echo "SKIPPED: $1" >&2
-  exit 77
+# Fails a stage that cannot run on this machine. No stage is ever skipped.
+fail() {
+  echo "Cannot run: $1" >&2
+  exit 1
 }
 
 # Runs stages in order. Do not call it in a condition, where bash ignores "set -e".
@@ -39,7 +39,6 @@ run() {
     (set -e; "stage_${name//-/_}") >"$logs/$name.log" 2>&1
     case $? in
       0) result=passed; grep -aE 'Tests run: .*Skipped: [0-9]+$|Tests .* passed' "$logs/$name.log" ;;
-      77) result=SKIPPED; tail -n 1 "$logs/$name.log" ;;
       *) result=FAILED; tail -n 150 "$logs/$name.log" ;;
     esac
     set -e

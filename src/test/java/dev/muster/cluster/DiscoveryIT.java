@@ -66,32 +66,13 @@ class DiscoveryIT {
     for (AutoCloseable each : toClose) {
       each.close();
     }
-    toClose.clear();
-    watchers.clear();
   }
 
   @Test
   @Tag("soak")
   void noneThatLivesIsRemovedAndAllThatFallSilentAre() throws Exception {
-    try {
-      removeTheSilent(new Fleet.Size(2, 10, 500, 15, 15, 5), data.resolve("first"));
-    } catch (LateException slow) {
-      close();
-      removeTheSilent(new Fleet.Size(2, 10, 500, 15, 45, 5), data.resolve("second"));
-    }
-  }
-
-  /** They did not heartbeat in time, so nothing is proven. */
-  private static final class LateException extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    LateException(List<String> who) {
-      super(who.toString());
-    }
-  }
-
-  private void removeTheSilent(Fleet.Size size, Path folder) throws Exception {
-    MusterCluster cluster = start(folder);
+    Fleet.Size size = new Fleet.Size(2, 10, 500, 15, 45, 5);
+    MusterCluster cluster = start();
     Fleet fleet = fleet(size, cluster).prepare("").start();
     watch(fleet, cluster);
 
@@ -119,7 +100,7 @@ class DiscoveryIT {
 
   @Test
   void leasesThatEndTogetherDoNotKeepWritesFromBeingAcknowledged() throws Exception {
-    MusterCluster cluster = start(data);
+    MusterCluster cluster = start();
     Fleet fleet = fleet(TOGETHER, cluster).prepare("{\"protectionThreshold\": 1.0}").start();
     try (SteadyWrites writes = new SteadyWrites(cluster.uris(), WRITERS)) {
       writes.awaitSome();
@@ -145,8 +126,8 @@ class DiscoveryIT {
     }
   }
 
-  private MusterCluster start(Path folder) {
-    MusterCluster cluster = new MusterCluster(3, folder, logs);
+  private MusterCluster start() {
+    MusterCluster cluster = new MusterCluster(3, data, logs);
     toClose.add(cluster);
     return cluster.start();
   }
@@ -220,10 +201,8 @@ class DiscoveryIT {
 
   /** All but these are as they were when they registered: listed by every node, never touched. */
   private void assertNothingHappened(Fleet fleet, MusterCluster cluster, Set<Member> gone)
-      throws IOException, LateException {
-    if (!fleet.late().isEmpty()) {
-      throw new LateException(shown(fleet.late()));
-    }
+      throws IOException {
+    assertEquals(List.of(), shown(fleet.late()), "the test sent these heartbeats too late");
     awaitTold(cluster);
     Set<String> expected = gone.stream().map(DiscoveryIT::name).collect(Collectors.toSet());
     List<String> touched =

@@ -11,7 +11,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +37,7 @@ class RolloutStepsIT {
   private static final String SHOP = "/api/v1/namespaces/shop";
   private static final int ROLLOUTS = 10;
   private static final int CLIENTS = 40;
+  private static final int STEP_SECONDS = 5;
   private static final long APART_MILLIS = 100;
 
   /** When the leader is killed, from the time that the first of the rollouts is to go on at. */
@@ -69,14 +69,7 @@ class RolloutStepsIT {
 
   @Test
   void eachStepIsTakenOnceWhateverBecomesOfTheLeader() throws Exception {
-    int seconds = 6;
-    while (!isEachStepTaken(items("steps-" + seconds), seconds)) {
-      seconds *= 2;
-    }
-  }
-
-  /** Returns false if a step was due before the leader could be killed. */
-  private boolean isEachStepTaken(List<String> items, int seconds) throws Exception {
+    List<String> items = items("steps");
     for (String item : items) {
       begin(item, "steps=20:1h,100");
     }
@@ -88,27 +81,21 @@ class RolloutStepsIT {
       assertTrue(more.containsAll(given), given + " and then " + more);
       given = more;
       int next = 20 + 80 * step / steps;
-      String plan = share + ":" + seconds + "s," + next + (next == 100 ? "" : ":1h,100");
-      Instant first = Instant.now().plusSeconds(seconds);
+      String plan = share + ":" + STEP_SECONDS + "s," + next + (next == 100 ? "" : ":1h,100");
+      Instant first = Instant.now().plusSeconds(STEP_SECONDS);
       for (String item : items) {
         client.send(anyNode(), "POST", rollout(item) + "?steps=" + plan, null).expect(200);
-        int changes = changes(item);
-        if (!Instant.now().isBefore(first)) {
-          return false;
-        }
-        assertEquals(2 * step - 1, changes, "each step, and each wish for one");
         Thread.sleep(APART_MILLIS); // so that a leader is killed between them
       }
       MusterProcess leader = cluster.leader();
       Instant killedAt = first.plusMillis(KILLED_AFTER_MILLIS.get(step - 1));
-      long millis = Duration.between(Instant.now(), killedAt).toMillis();
-      if (millis < 0) {
-        return false;
-      }
-      Thread.sleep(millis);
+      sleepUntil(killedAt); // The assertions hold wherever the kill lands.
       leader.kill();
       for (String item : items) {
         Await.until(PATIENCE, () -> item + " is for " + next, () -> share(item) == next);
+        if (next < 100) {
+          assertEquals(2 * step, changes(item), "one change for each plan and each step");
+        }
       }
       share = next;
       cluster.start();
@@ -122,64 +109,46 @@ class RolloutStepsIT {
     awaitRecorded("rollout.promote", items, 1);
     awaitRecorded("rollout.step", items, steps - 1);
     assertEquals(1, cluster.digests().size());
-    return true;
   }
 
   @Test
   void eachIsHaltedOnceAndForGoodWhateverBecomesOfTheLeader() throws Exception {
-    List<String> halted = new ArrayList<>();
+    Map<String, Integer> haltedAtPercent = new TreeMap<>();
+    Instant lastStepDue = Instant.now();
     for (long killedAfterMillis : KILLED_AFTER_FAILURE_MILLIS) {
-      int seconds = 10;
-      List<String> items = items("halts-" + killedAfterMillis);
-      while (!areHalted(items, seconds, killedAfterMillis)) {
-        seconds *= 2;
-        assertTrue(seconds <= 40, items + " go on, whatever a client says");
-        items = items("halts-" + killedAfterMillis + "-" + seconds);
+      Map<String, Long> revisions = new TreeMap<>();
+      for (String item : items("halts-" + killedAfterMillis)) {
+        // A rollout that takes its first step before the failure arrives must still halt.
+        String steps = "20:" + 2 * STEP_SECONDS + "s,50:1h,100";
+        revisions.put(item, begin(item, "clients=harmed&steps=" + steps));
       }
-      halted.addAll(items);
+      lastStepDue = Instant.now().plusSeconds(2L * STEP_SECONDS);
+      MusterProcess leader = cluster.leader();
+      CompletableFuture<Void> failures =
+          CompletableFuture.runAsync(() -> revisions.forEach(this::fail));
+      Thread.sleep(killedAfterMillis);
+      leader.kill();
+      failures.get(60, TimeUnit.SECONDS);
+      for (String item : revisions.keySet()) {
+        Await.until(PATIENCE, () -> item + " is halted", () -> isHalted(item));
+        haltedAtPercent.put(item, share(item));
+      }
+      cluster.start();
     }
+    sleepUntil(lastStepDue.plusSeconds(1));
 
-    awaitRecorded("rollout.halt", halted, 1);
-    for (String item : halted) {
+    awaitRecorded("rollout.halt", List.copyOf(haltedAtPercent.keySet()), 1);
+    for (var halted : haltedAtPercent.entrySet()) {
+      String item = halted.getKey();
       assertTrue(isHalted(item), item);
-      assertEquals(1, changes(item), item);
+      assertEquals(halted.getValue(), share(item), item);
+      assertEquals(halted.getValue() == 20 ? 1 : 2, changes(item), item);
     }
     assertEquals(1, cluster.digests().size());
   }
 
-  /**
-   * Returns false if some were to take their next step before they were halted, which is to be seen
-   * of every other one: the rest have time, and must be halted.
-   */
-  private boolean areHalted(List<String> items, int seconds, long killedAfterMillis)
-      throws Exception {
-    Instant due = Instant.now().plusSeconds(seconds);
-    Map<String, Long> revisions = new TreeMap<>();
-    Set<String> stepping = new TreeSet<>();
-    for (String item : items) {
-      boolean steps = revisions.size() % 2 == 0;
-      if (steps) {
-        stepping.add(item);
-      }
-      String step = steps ? seconds + "s" : "1h";
-      revisions.put(item, begin(item, "clients=harmed&steps=20:" + step + ",100"));
-    }
-    MusterProcess leader = cluster.leader();
-    CompletableFuture<Void> failures =
-        CompletableFuture.runAsync(() -> revisions.forEach(this::fail));
-    Thread.sleep(killedAfterMillis);
-    leader.kill();
-    failures.get(60, TimeUnit.SECONDS);
-    boolean all = true;
-    for (String item : items) {
-      Await.until(
-          PATIENCE,
-          () -> item + " is halted",
-          () -> isHalted(item) || (stepping.contains(item) && Instant.now().isAfter(due)));
-      all &= isHalted(item);
-    }
-    cluster.start();
-    return all;
+  private static void sleepUntil(Instant time) throws InterruptedException {
+    Thread.sleep(Math.max(0, Duration.between(Instant.now(), time).toMillis()));
   }
 
   /** Those who are given the new content: the same by each node, also one that was just started. */
@@ -228,13 +197,15 @@ class RolloutStepsIT {
   }
 
   private boolean isHalted(String item) throws IOException {
-    Answer answer = client.get(anyNode(), rollout(item)).expect(200, 404);
+    Answer answer =
+        client.get(anyNode(), rollout(item) + "?consistency=linearizable").expect(200, 404);
     return answer.json().path("rollout").path("state").asText().equals("halted");
   }
 
   /** How many percent are given the new content: all, once it is published. */
   private int share(String item) throws IOException {
-    Answer answer = client.get(anyNode(), rollout(item)).expect(200, 404);
+    Answer answer =
+        client.get(anyNode(), rollout(item) + "?consistency=linearizable").expect(200, 404);
     return answer.status() == 404 ? 100 : answer.json().path("rollout").path("percent").asInt();
   }
 

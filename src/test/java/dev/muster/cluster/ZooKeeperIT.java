@@ -227,14 +227,8 @@ class ZooKeeperIT {
 
   @Test
   void whatAClientLeavesGoesAfterItsTimeoutAndNotBefore() throws Exception {
-    try {
-      leave("/mortal", 4_000);
-    } catch (IOException tooLate) { // this machine stood still between its words
-      leave("/patient", 20_000);
-    }
-  }
-
-  private static void leave(String path, int timeoutMillis) throws Exception {
+    String path = "/abandoned";
+    int timeoutMillis = 10_000;
     List<MusterProcess> nodes = cluster.nodes();
     try (ZooKeeperClient other =
         new ZooKeeperClient(new ZooKeeperRoute(cluster, nodes.get(1)), TIMEOUT_MILLIS)) {
@@ -243,10 +237,10 @@ class ZooKeeperIT {
       try (ZooKeeperConnection dying =
           new ZooKeeperConnection(nodes.get(0).zooKeeperPort(), timeoutMillis)) {
         dying.createEphemeral(path);
-        other.awaitEvent(EventType.NodeCreated, path);
         lastWord = System.nanoTime();
         dying.createEphemeral(path + "-too");
-      } // without a goodbye
+      } // Drops the connection without closing the session.
+      other.awaitEvent(EventType.NodeCreated, path);
       other.awaitEvent(EventType.NodeDeleted, path);
       long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastWord);
       assertTrue(millis >= timeoutMillis, "it was given " + millis + " ms");

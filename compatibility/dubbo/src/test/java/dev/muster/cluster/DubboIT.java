@@ -1,7 +1,6 @@
 package dev.muster.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -16,12 +15,17 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Consumers find providers through Muster. */
+@EnabledIfSystemProperty(
+    named = "muster.soak",
+    matches = "true",
+    disabledReason = "Run .ci/release")
 class DubboIT {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final List<String> OPTIONS =
@@ -52,7 +56,6 @@ class DubboIT {
   @ParameterizedTest
   @CsvSource({"1, interface", "1, instance", "3, interface", "3, instance"})
   void consumersHearOfProvidersThatComeAndGo(int nodes, String mode) throws Exception {
-    assumeTrue(nodes > 1 || Boolean.getBoolean("muster.soak"), "needs -Dmuster.soak");
     try (Ensemble muster = new Ensemble(nodes, data)) {
       String registry = "zookeeper://" + muster.connectString().replaceFirst(",", "?backup=");
       start("consumer", Consumer.class, data.resolve("heard").toString(), registry, mode);
@@ -73,8 +76,6 @@ class DubboIT {
   @ParameterizedTest
   @ValueSource(strings = {"interface", "instance"})
   void consumersFindProvidersThroughNacos(String mode) throws Exception {
-    assumeTrue(
-        mode.equals("interface") || Boolean.getBoolean("muster.soak"), "needs -Dmuster.soak");
     try (var cluster =
         new MusterCluster(1, data.resolve("muster"), Path.of("target", "muster-nacos")).start()) {
       URI node = cluster.leader().uri();

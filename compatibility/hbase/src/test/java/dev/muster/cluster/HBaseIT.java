@@ -2,7 +2,6 @@ package dev.muster.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -18,11 +17,16 @@ import org.apache.hadoop.hbase.client.Get;
 import org.apache.hadoop.hbase.client.Put;
 import org.apache.hadoop.hbase.client.Table;
 import org.apache.hadoop.hbase.client.TableDescriptorBuilder;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Masters, region servers and clients of HBase find each other in Muster. */
+@EnabledIfSystemProperty(
+    named = "muster.soak",
+    matches = "true",
+    disabledReason = "Run .ci/release")
 class HBaseIT {
   private static final byte[] FAMILY = bytes("family");
   private static final byte[] COLUMN = bytes("column");
@@ -33,7 +37,6 @@ class HBaseIT {
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   void othersTakeOverFromTheMasterAndFromRegionServers(int nodes) throws Exception {
-    assumeTrue(nodes > 1 || Boolean.getBoolean("muster.soak"), "needs -Dmuster.soak");
     try (Ensemble muster = new Ensemble(nodes, data);
         HBaseCluster hbase = new HBaseCluster(muster.connectString(), data)) {
       hbase.startMaster();

@@ -9,23 +9,26 @@ import static dev.muster.cluster.KafkaClients.createTopic;
 import static dev.muster.cluster.KafkaClients.messages;
 import static dev.muster.cluster.KafkaClients.produce;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two brokers keep what they know of each other, of topics and of their controller in Muster. */
+@EnabledIfSystemProperty(
+    named = "muster.soak",
+    matches = "true",
+    disabledReason = "Run .ci/release")
 class KafkaIT {
   @TempDir Path data;
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   void brokersGoOnWithoutTheirControllerAndWithoutMustersLeader(int nodes) throws Exception {
-    assumeTrue(nodes > 1 || Boolean.getBoolean("muster.soak"), "needs -Dmuster.soak");
     try (Ensemble muster = new Ensemble(nodes, data);
         Broker first = new Broker(1, muster.connectString(), data);
         Broker second = new Broker(2, muster.connectString(), data)) {
