@@ -12,7 +12,7 @@ import java.nio.file.StandardOpenOption;
 
 /** Saves and reads backup files. */
 public final class BackupFiles {
-  /** Ends the name of a file that is still being written. */
+  /** The suffix of a file that is still being written. */
   static final String PARTIAL = ".partial";
 
   private BackupFiles() {}

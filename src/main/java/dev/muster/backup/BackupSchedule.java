@@ -36,7 +36,7 @@ public final class BackupSchedule {
   /**
    * Where and how often to save.
    *
-   * @param name starts each file name
+   * @param name the prefix of each file name
    * @param keep how many backups to retain
    */
   public record Options(Path directory, String name, Duration interval, int keep) {

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** The formats of items. */
+/** The supported formats of configuration items. */
 public enum Format {
   PROPERTIES("text/x-java-properties"),
   YAML("application/yaml"),
@@ -14,7 +14,7 @@ public enum Format {
   HOCON("application/hocon"),
   /** Unstructured text. */
   TEXT("text/plain"),
-  /** Bytes that nobody looks into. */
+  /** Opaque bytes that are never parsed. */
   BINARY("application/octet-stream");
 
   private static final Map<String, Format> EXTENSIONS =
@@ -56,27 +56,26 @@ public enum Format {
     this.contentType = contentType;
   }
 
-  /** The content type that stands for this format, without parameters. */
+  /** Returns the canonical content type, without parameters. */
   public String contentType() {
     return contentType;
   }
 
-  /** Whether contents are text. */
   public boolean isText() {
     return this != BINARY;
   }
 
-  /** Whether contents have properties: everything but plain text and binary. */
+  /** Returns whether content in this format can be parsed into properties. */
   public boolean isStructured() {
     return this != TEXT && this != BINARY;
   }
 
-  /** Whether {@code SingleProperty} can change one property in place. */
+  /** Returns whether {@code SingleProperty} can edit one property in place. */
   public boolean isEditable() {
     return this == PROPERTIES || this == YAML || this == JSON;
   }
 
-  /** Whether {@code MergePatch} applies. */
+  /** Returns whether {@code MergePatch} supports this format. */
   public boolean isPatchable() {
     return this == YAML || this == JSON;
   }
@@ -104,7 +103,7 @@ public enum Format {
     return type.startsWith("text/") ? TEXT : BINARY;
   }
 
-  /** The format that the extension of a name stands for, whatever its case; empty if unknown. */
+  /** Returns the format for a file name's extension, ignoring case, or empty if it is unknown. */
   public static Optional<Format> ofName(String name) {
     int dot = name.lastIndexOf('.');
     if (dot < 0 || dot < name.lastIndexOf('/')) {

@@ -3,7 +3,10 @@ package dev.muster.format;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The content, the schema or the change is refused; {@link #problems} says where and why. */
+/**
+ * Thrown when content, a schema or an edit is invalid. {@link #problems} lists the errors and their
+ * positions.
+ */
 public final class FormatException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -18,12 +21,12 @@ public final class FormatException extends RuntimeException {
     this(List.of(problem));
   }
 
-  /** A problem of no place. */
+  /** Creates an error without a source position. */
   public FormatException(String message) {
     this(new Problem(0, 0, message));
   }
 
-  /** At least one. */
+  /** Returns the errors; never empty. */
   public List<Problem> problems() {
     return problems;
   }

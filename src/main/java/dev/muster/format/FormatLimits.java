@@ -1,45 +1,54 @@
 package dev.muster.format;
 
-/** Every limit of this package, in one place. What exceeds one is refused with a sentence. */
+/** Size limits for parsing, editing, diffing and schema validation. */
 public final class FormatLimits {
-  /** Of a content, in bytes; what a node of the tree may hold. */
+  /** The maximum content size, which matches the size limit of a tree node. */
   public static final int CONTENT_BYTES_MAX = 1 << 20;
 
-  /** How deep mappings and sequences may be nested, aliases followed. */
+  /** The maximum nesting depth of mappings and sequences, after expanding aliases. */
   public static final int DEPTH_MAX = 64;
 
-  /** Scalars, mappings and sequences of one content, each alias counted as what it stands for. */
+  /** The maximum number of scalars, mappings and sequences in a file, after expanding aliases. */
   public static final int VALUES_MAX = 200_000;
 
-  /** Characters of all scalars and names of one content, those behind each alias counted again. */
+  /** The maximum total length of a file's scalars and names, after expanding aliases. */
   public static final int VALUE_CHARS_MAX = 16 << 20;
 
-  /** Characters of all dotted keys of one content together: deep and long names multiply. */
+  /**
+   * The maximum total length of a file's dotted keys. Each key repeats the names of its parents.
+   */
   public static final int KEY_CHARS_MAX = 16 << 20;
 
-  /** Of the key of a single property. */
+  /** The maximum key length when editing a single property. */
   public static final int SINGLE_KEY_CHARS_MAX = 1_024;
 
-  /** Digits of a number: reading longer ones takes time that grows with their square. */
+  /** The maximum length of a number, because parsing takes quadratic time. */
   public static final int NUMBER_CHARS_MAX = 1_000;
 
-  /** Characters that the substitutions of a HOCON text may grow to. */
+  /** The maximum length of a HOCON text after its substitutions are resolved. */
   public static final int HOCON_RESOLVED_CHARS_MAX = 16 << 20;
 
-  /** Of what is wrong with one content, the first so many are told. */
+  /** The maximum number of errors reported for one file. */
   public static final int PROBLEMS_MAX = 100;
 
   public static final int SCHEMA_BYTES_MAX = 256 << 10;
   public static final int SCHEMA_DOCUMENTS_MAX = 64;
   public static final int PATTERN_CHARS_MAX = 1_000;
 
-  /** Of a pattern, with its counted repetitions written out: {@code (a{9}){9}} has 81. */
+  /**
+   * The maximum size of a regular expression after expanding counted repetitions: {@code (a{9}){9}}
+   * counts as 81.
+   */
   public static final int PATTERN_SIZE_MAX = 5_000;
 
-  /** Keywords applied to values in one check; a schema of references can ask for 2^n of them. */
+  /**
+   * The maximum number of keyword evaluations per validation. References can make it exponential.
+   */
   public static final int SCHEMA_STEPS_MAX = 1_000_000;
 
-  /** Lines that differ, old times new, beyond which a difference is told as one block. */
+  /**
+   * If the product of the old and new line counts exceeds this, the diff is reported as one block.
+   */
   public static final long DIFF_LINE_PAIRS_MAX = 16_000_000;
 
   private FormatLimits() {}

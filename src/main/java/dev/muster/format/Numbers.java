@@ -5,11 +5,14 @@ import java.util.regex.Pattern;
 
 /** Reads numbers of bounded length. */
 public final class Numbers {
-  /** As JSON has it, in a length that is cheap to read; its group is what makes it a fraction. */
+  /**
+   * Matches a JSON number that is short enough to parse cheaply. Group 1 is the fraction and
+   * exponent.
+   */
   public static final Pattern LITERAL =
       Pattern.compile("-?(?:0|[1-9]\\d{0,99})((?:\\.\\d{1,99})?(?:[eE][+-]?\\d{1,3})?)");
 
-  /** In decimal, without sign or zeros that say nothing. */
+  /** Returns the integer in canonical decimal form, without a plus sign or leading zeros. */
   public static String integer(String digits, int radix, Span place) {
     bound(digits, place);
     return new BigInteger(digits, radix).toString();

@@ -1,12 +1,10 @@
 package dev.muster.format;
 
 /**
- * What is wrong with a text, and where.
+ * An error in a text, with its position.
  *
- * @param line of the place, from 1; 0 if the parser does not know it
- * @param column of the place in Unicode characters, from 1, a tab being one; 0 if the parser knows
- *     the line only
- * @param message one sentence
+ * @param line 1-based; 0 if unknown
+ * @param column 1-based, in code points, where a tab counts as one; 0 if unknown
  */
 public record Problem(int line, int column, String message) {
   public static Problem at(Span place, String message) {

@@ -1,15 +1,15 @@
 package dev.muster.format;
 
 /**
- * One property of a content.
+ * A flattened key and its value.
  *
- * @param key dotted, see {@link PropertyView}
- * @param value as text; empty for null and for what is empty
- * @param line where it is said, from 1; 0 if the parser does not know
- * @param column from 1; 0 if the parser does not know
+ * @param key the dotted key, as {@code PropertyView} builds it
+ * @param value the value as text; empty for null and for empty collections
+ * @param line 1-based; 0 if unknown
+ * @param column 1-based; 0 if unknown
  */
 public record Property(String key, String value, Kind kind, int line, int column) {
-  /** What the format says the value is. */
+  /** The type of a value in its source format. */
   public enum Kind {
     STRING,
     INTEGER,
@@ -21,7 +21,9 @@ public record Property(String key, String value, Kind kind, int line, int column
     EMPTY_MAPPING,
     EMPTY_SEQUENCE;
 
-    /** Of a text that may be a number or a boolean as JSON writes them. */
+    /**
+     * Returns the type of a JSON number or boolean literal, or {@link #STRING} for any other text.
+     */
     public static Kind ofLiteral(String text) {
       return switch (Values.literal(text).type()) {
         case INTEGER -> INTEGER;
@@ -37,7 +39,7 @@ public record Property(String key, String value, Kind kind, int line, int column
     return new Property(key, text, Kind.STRING, line, column);
   }
 
-  /** Whether it says the same as another, wherever that stands. */
+  /** Compares the type and value, ignoring the key and source position. */
   public boolean saysSame(Property other) {
     return kind == other.kind && value.equals(other.value);
   }

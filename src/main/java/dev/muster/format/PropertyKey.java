@@ -4,24 +4,26 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How dotted keys are made of steps: names and indexes. {@code a.b[0].c} has the steps {@code a},
- * {@code b}, {@code [0]} and {@code c}. Brackets around anything but an index are a name with its
- * brackets, as Spring Boot has it for names with dots: {@code level[com.acme]} is a member {@code
- * [com.acme]} of {@code level}. A key of another form, such as {@code a..b}, is one name.
+ * Splits and joins dotted keys. A key consists of segments, which are names or list indexes: {@code
+ * a.b[0].c} has the segments {@code a}, {@code b}, {@code [0]} and {@code c}.
+ *
+ * <p>As in Spring Boot, brackets around anything but an index quote a name that contains dots:
+ * {@code level[com.acme]} is the member {@code [com.acme]} of {@code level}. A malformed key, such
+ * as {@code a..b}, is a single segment.
  */
 public final class PropertyKey {
   private static final int INDEX_DIGITS_MAX = 6;
 
   private PropertyKey() {}
 
-  /** The steps of a key; at least one. */
+  /** Splits a key into at least one segment. */
   public static List<String> steps(String key) {
     List<String> steps = new ArrayList<>();
     int at = 0;
     while (at < key.length()) {
       boolean bracket = key.charAt(at) == '[';
       if (!bracket && at > 0) {
-        at++; // the dot
+        at++; // Skips the dot.
       }
       int end = bracket ? bracketEnd(key, at) : nameEnd(key, at);
       if (end < 0) {
@@ -33,7 +35,10 @@ public final class PropertyKey {
     return steps.isEmpty() ? List.of(key) : List.copyOf(steps);
   }
 
-  /** After the bracket that closes, if a dot, a bracket or nothing follows; else -1. */
+  /**
+   * Returns the offset after the closing bracket, or -1 unless a dot, a bracket or the end follows
+   * it.
+   */
   private static int bracketEnd(String key, int start) {
     int end = start + 1;
     while (end < key.length() && key.charAt(end) != ']') {
@@ -47,7 +52,7 @@ public final class PropertyKey {
     return closed && !goesOn ? end + 1 : -1;
   }
 
-  /** After the last char of a name, before a dot, a bracket or nothing; -1 if there is none. */
+  /** Returns the offset after a name, or -1 if the name is empty or contains a closing bracket. */
   private static int nameEnd(String key, int start) {
     int end = start;
     while (end < key.length() && "[.".indexOf(key.charAt(end)) < 0) {
@@ -59,19 +64,17 @@ public final class PropertyKey {
     return end > start ? end : -1;
   }
 
-  /** The key of what a step leads to from another key, which is empty for the whole. */
+  /** Appends a segment to a key. The root's key is empty. */
   public static String join(String key, String step) {
     return key.isEmpty() || step.startsWith("[") ? key + step : key + "." + step;
   }
 
-  /** Whether a step leads to an element of a list, rather than to a member of a mapping. */
   public static boolean isIndex(String step) {
     return index(step) >= 0;
   }
 
   /**
-   * The number in a step such as {@code [3]}; -1 if it is a name. An index has one spelling: {@code
-   * [03]} is a name.
+   * Returns the index in a segment such as {@code [3]}, or -1 for a name. {@code [03]} is a name.
    */
   public static int index(String step) {
     int digits = step.length() - 2;

@@ -11,28 +11,23 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Any structured content as a flat map, by the rules that people know from Spring Boot's YAML:
+ * Flattens a structured document into properties, by the rules of Spring Boot's YAML loader.
  *
- * <ul>
- *   <li>names are joined by dots: {@code server: {port: 1}} is {@code server.port};
- *   <li>elements of a sequence are counted in brackets: {@code hosts[0]}, {@code hosts[0].name},
- *       {@code matrix[0][1]}, and {@code [0]} when the whole is a sequence;
- *   <li>a name in brackets is joined without a dot: {@code m: {"[/a]": 1}} is {@code m[/a]};
- *   <li>names are taken as they are, dots included: {@code server.port: 1} is {@code server.port}
- *       too; where two spellings make one key, the later in the text wins;
- *   <li>null and what is empty have the value {@code ""}, told apart by their {@link Kind};
- *   <li>scalars are text: strings without quotes, integers in decimal (YAML: as written if they
- *       have leading zeros), {@code true} and {@code false}, other numbers as they are written
- *       (TOML and HOCON: as Java writes them);
- *   <li>a whole that is one scalar has the key {@code ""}; a whole that is null or empty has no
- *       property;
- *   <li>XML: the root element is the first name, attributes are {@code @name}, text beside
- *       attributes or children is {@code #text}, an element that repeats is a sequence.
- * </ul>
+ * <ul> <li>Names are joined by dots: {@code server: {port: 1}} is {@code server.port}. <li>Sequence
+ * elements are indexed in brackets: {@code hosts[0]}, {@code hosts[0].name}, {@code matrix[0][1]},
+ * and {@code [0]} if the root is a sequence. <li>A name in brackets is joined without a dot: {@code
+ * m: {"[/a]": 1}} is {@code m[/a]}. <li>Dots in names are kept, so {@code server.port: 1} is also
+ * {@code server.port}. If two spellings produce the same key, the later one wins. <li>Null and
+ * empty collections have the value {@code ""} and differ in their {@link Kind}. <li>Scalars become
+ * text. Strings lose their quotes. Integers are decimal, but keep leading zeros in YAML. Other
+ * numbers stay as written, except that TOML and HOCON use Java's notation. <li>A scalar root has
+ * the key {@code ""}. A null or empty root has no properties. <li>In XML, the root element is the
+ * first name, attributes are {@code @name}, text next to attributes or children is {@code #text},
+ * and a repeated element is a sequence. </ul>
  *
- * The line of a property is that of its name, of an element that of the element itself. What comes
- * through an alias or a merge key of YAML has the line of the name where the alias stands, its
- * members those where they are written.
+ * <p>A property has the line of its name, or of the element in a sequence. A value from a YAML
+ * alias or merge key has the line of the name that uses the alias, while its members keep the lines
+ * of their definitions.
  */
 public final class PropertyView {
   private static final Pattern LEADING_ZERO = Pattern.compile("[-+]?0\\d+");
@@ -50,9 +45,9 @@ public final class PropertyView {
   }
 
   /**
-   * The properties in the order of the text.
+   * Returns the properties in source order.
    *
-   * @throws FormatException if the keys together are longer than {@link FormatLimits#KEY_CHARS_MAX}
+   * @throws FormatException if the total key length exceeds {@link FormatLimits#KEY_CHARS_MAX}
    */
   public static Map<String, Property> of(Document document) {
     return new PropertyView(document, false).flatten();
@@ -140,7 +135,7 @@ public final class PropertyView {
       return value;
     }
     String written = written(value.span());
-    String text = written.substring(written.lastIndexOf(' ') + 1); // after an anchor
+    String text = written.substring(written.lastIndexOf(' ') + 1); // Skips an anchor.
     return LEADING_ZERO.matcher(text).matches() || LOCAL_TAG.matcher(text).matches()
         ? new Scalar(Value.ScalarType.STRING, text, value.span())
         : value;
@@ -151,7 +146,7 @@ public final class PropertyView {
     if (keyChars > FormatLimits.KEY_CHARS_MAX) {
       throw new FormatException(Problem.at(place, "The keys of the properties are too long."));
     }
-    properties.remove(effective); // the later spelling wins, and its place in the order
+    properties.remove(effective); // The later spelling wins and also determines the order.
     properties.put(
         effective, new Property(key, text(value), kind(value), place.line(), place.column()));
   }

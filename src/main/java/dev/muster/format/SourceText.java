@@ -4,17 +4,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * A text whose lines are known, so that every offset has a line and a column. For one thread: it
- * remembers where it was asked last.
+ * A text with a line index, which maps offsets to lines and columns. Not thread-safe, because it
+ * caches the last column.
  */
 public final class SourceText {
   private final String text;
   private final int[] lineStarts;
 
-  /** Every char is a character, so that columns need no counting. */
+  /** True if the text has no surrogate pairs, so that a column is a difference of offsets. */
   private final boolean simple;
 
-  // The column found last: readers ask in the order of the text, and lines can be very long.
+  // The last column is cached because parsers move forward and lines can be very long.
   private int lastOffset;
   private int lastColumn = 1;
 
@@ -94,12 +94,12 @@ public final class SourceText {
     return lastColumn;
   }
 
-  /** Where a line begins; for a line after the last, the text's end. */
+  /** Returns the offset of a 1-based line, or the text's length for a line past the end. */
   public int lineStart(int line) {
     return line > lineStarts.length ? text.length() : lineStarts[line - 1];
   }
 
-  /** Before the line's terminator. */
+  /** Returns the offset of the next line terminator, or the text's length. */
   public int lineEnd(int offset) {
     int end = offset;
     while (end < text.length() && text.charAt(end) != '\n' && text.charAt(end) != '\r') {
@@ -108,7 +108,7 @@ public final class SourceText {
     return end;
   }
 
-  /** What ends this text's lines; a line feed if there is but one line. */
+  /** Returns the first line's terminator, or a line feed if there is none. */
   public String lineTerminator() {
     int first = lineEnd(0);
     if (text.startsWith("\r\n", first)) {

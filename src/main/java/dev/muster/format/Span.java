@@ -1,12 +1,12 @@
 package dev.muster.format;
 
 /**
- * Where something is written.
+ * A range in a source text.
  *
- * @param start index of its first char in the text, or -1 if the parser tells lines only
- * @param end index after its last char, or -1
- * @param line from 1
- * @param column in Unicode characters, from 1; 0 if the parser tells lines only
+ * @param start the offset of the first char, or -1 if the parser reports only lines
+ * @param end the offset after the last char, or -1
+ * @param line 1-based
+ * @param column 1-based, in code points; 0 if the parser reports only lines
  */
 public record Span(int start, int end, int line, int column) {
   public static Span ofLine(int line, int column) {

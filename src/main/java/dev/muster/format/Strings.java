@@ -1,8 +1,8 @@
 package dev.muster.format;
 
-/** What the readers say alike. */
+/** String checks and error messages that the parsers share. */
 public final class Strings {
-  /** An escape can write half a character, which UTF-8 cannot. */
+  /** Rejects unpaired surrogates, which an escape sequence can produce but UTF-8 cannot encode. */
   public static void requireWhole(String text, Span place) {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
@@ -25,7 +25,7 @@ public final class Strings {
             "Duplicate key '" + shorten(name) + "', first defined on line " + first.line() + "."));
   }
 
-  /** For messages. */
+  /** Truncates a text for use in an error message. */
   public static String shorten(String text) {
     return text.length() <= 80 ? text : text.substring(0, 77) + "...";
   }

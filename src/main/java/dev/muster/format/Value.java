@@ -6,31 +6,32 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What any structured text says, and where it says it. Equality includes the places; {@link
- * Values#same} compares what is said.
+ * A node of a parsed document, with its source position. {@code equals} includes positions, while
+ * {@link Values#same} compares only content.
  */
 public sealed interface Value {
   Span span();
 
-  /** What a scalar is. */
   enum ScalarType {
     STRING,
     INTEGER,
-    /** With a fraction or an exponent, infinite, or not a number. */
+    /** A number with a fraction or an exponent, an infinity or NaN. */
     DECIMAL,
     BOOLEAN,
     NULL,
     /** TOML's dates and times. */
     DATE_TIME,
-    /** Substitutions of HOCON that its own text does not resolve, as {@code ${key:default}}. */
+    /**
+     * A HOCON substitution that its own file does not resolve, written as {@code ${key:default}}.
+     */
     REFERENCE
   }
 
   /**
-   * One value without parts.
+   * A leaf value.
    *
-   * @param text what is said: a string without quotes and escapes, an integer in decimal, {@code
-   *     true} or {@code false}, nothing for null
+   * @param text the canonical text: an unescaped string, a decimal integer, {@code true} or {@code
+   *     false}, or empty for null
    */
   record Scalar(ScalarType type, String text, Span span) implements Value {
     @Override
@@ -40,9 +41,9 @@ public sealed interface Value {
   }
 
   /**
-   * Elements in their order.
+   * An ordered list.
    *
-   * @param flow whether written in brackets
+   * @param flow whether it is written in brackets
    */
   record Sequence(List<Value> items, boolean flow, Span span) implements Value {
     public Sequence {
@@ -51,10 +52,9 @@ public sealed interface Value {
   }
 
   /**
-   * Members by their names.
+   * An ordered map.
    *
-   * @param members by name, in their order
-   * @param flow whether written in braces
+   * @param flow whether it is written in braces
    */
   record Mapping(Map<String, Member> members, boolean flow, Span span) implements Value {
     public Mapping {
@@ -63,9 +63,9 @@ public sealed interface Value {
   }
 
   /**
-   * A named value.
+   * An entry of a mapping.
    *
-   * @param name where its name is
+   * @param name the position of its key
    */
   record Member(Span name, Value value) {}
 }

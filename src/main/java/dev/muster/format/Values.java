@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 
-/** What is done with values apart from where they are written. */
+/** Compares, builds and patches values, ignoring source positions. */
 public final class Values {
   private static final Span NOWHERE = Span.ofLine(0, 0);
 
-  /** Whether two values say the same: types and texts, elements in order, members in any order. */
+  /** Returns whether two values have equal content. The order of mapping members is ignored. */
   public static boolean same(Value one, Value other) {
     if (one == other) {
       return true;
@@ -44,7 +44,7 @@ public final class Values {
                 });
   }
 
-  /** The target after a merge patch: RFC 7396, section 2. */
+  /** Applies a JSON merge patch (RFC 7396, section 2). */
   public static Value merge(@Nullable Value target, Value patch) {
     if (!(patch instanceof Mapping changes)) {
       return patch;
@@ -76,7 +76,7 @@ public final class Values {
     return new Scalar(type, text, NOWHERE);
   }
 
-  /** A number, a boolean or null if the text is such a literal of JSON, else a string. */
+  /** Parses a JSON number, boolean or null. Any other text becomes a string. */
   public static Scalar literal(String text) {
     if (text.equals("true") || text.equals("false")) {
       return scalar(ScalarType.BOOLEAN, text);
@@ -102,21 +102,20 @@ public final class Values {
     return new Mapping(members, false, NOWHERE);
   }
 
-  /** A mapping with one member set, at the end if it is new. */
+  /** Returns a copy with one member set. A new member is appended. */
   public static Mapping with(Mapping mapping, String name, Value value) {
     Map<String, Member> members = new LinkedHashMap<>(mapping.members());
     members.put(name, new Member(NOWHERE, value));
     return mapping(members);
   }
 
-  /** A mapping without one of its members. */
   public static Mapping without(Mapping mapping, String name) {
     Map<String, Member> members = new LinkedHashMap<>(mapping.members());
     members.remove(name);
     return mapping(members);
   }
 
-  /** A sequence with one element set, or appended if the index is its size. */
+  /** Returns a copy with one element replaced, or appended if the index equals the size. */
   public static Sequence with(Sequence sequence, int index, Value value) {
     List<Value> items = new ArrayList<>(sequence.items());
     if (index == items.size()) {

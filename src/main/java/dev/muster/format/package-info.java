@@ -1,7 +1,7 @@
 /**
- * The formats of configuration items: which there are, whether a text is well-formed, what its
- * properties are, how two texts differ, whether one satisfies a schema, and how to edit one in
- * place. A library of pure functions over bytes: it knows nothing of items, trees or HTTP.
+ * Configuration formats and the value model that they share. The subpackages parse, edit, diff and
+ * validate content. All of it is pure functions over bytes, independent of items, the tree and
+ * HTTP.
  */
 @NullMarked
 package dev.muster.format;

@@ -25,7 +25,10 @@ record Activation(
   /** The server cannot detect a client's platform, so the client names it in this label. */
   private static final String PLATFORM_LABEL = "cloud-platform";
 
-  /** With Spring's relaxed spellings, and {@code spring.profiles} from before Spring Boot 2.4. */
+  /**
+   * Also matches Spring's relaxed spellings, and {@code spring.profiles} from before Spring Boot
+   * 2.4.
+   */
   private static final Pattern PROFILE_KEY =
       Pattern.compile("(?i)spring\\.(config\\.activate\\.on[-_]?profile|profiles)(\\[\\d+])?");
 

@@ -23,9 +23,9 @@ final class ActiveProfiles {
   }
 
   /**
-   * Returns at least one profile, lowest first.
+   * Returns at least one profile, lowest precedence first.
    *
-   * @param layers those that apply regardless of profiles, lowest first
+   * @param layers the layers that apply regardless of profiles, lowest precedence first
    */
   static List<String> of(List<String> requested, List<Layer> layers) {
     return new ActiveProfiles(layers).expand(requested);

@@ -24,7 +24,10 @@ import java.util.stream.Stream;
  * @param truncated whether the namespace has more items than were examined
  */
 public record Applications(List<Application> all, List<String> sharedProfiles, boolean truncated) {
-  /** Tells {@code cart-prod.yml} from {@code cart-service.yml} when no other item does. */
+  /**
+   * Distinguishes {@code cart-prod.yml} from {@code cart-service.yml} if the other items give no
+   * hint.
+   */
   private static final Set<String> USUAL_PROFILES =
       Set.of(
           "default",
@@ -43,7 +46,7 @@ public record Applications(List<Application> all, List<String> sharedProfiles, b
   /**
    * An application with items of its own.
    *
-   * @param profiles those that its items or the namespace's defaults mention
+   * @param profiles the profiles that its items or the namespace's defaults mention
    */
   public record Application(String name, List<String> profiles, List<String> items) {
     /** Returns a client without a profile, and one for each profile. */
@@ -54,7 +57,8 @@ public record Applications(List<Application> all, List<String> sharedProfiles, b
   }
 
   /**
-   * Returns whether an item is named like a profile's file but is in a folder where it is no layer.
+   * Returns whether an item is named like a profile's file but is in a folder where it is not a
+   * layer.
    */
   public static boolean isMisplaced(String item) {
     LayerName name = LayerName.parse(item);
@@ -86,7 +90,7 @@ public record Applications(List<Application> all, List<String> sharedProfiles, b
         }
       }
     }
-    // Unambiguous and short names come first, because they explain the others.
+    // Unambiguous and short names come first, because they help to split the longer ones.
     files.sort(
         Comparator.comparingInt(file -> isAmbiguous(file.name) ? file.name.base().length() : 0));
 
@@ -122,7 +126,7 @@ public record Applications(List<Application> all, List<String> sharedProfiles, b
             && isAmbiguous(file.name)
             && file.item.endsWith(".json")
             && !known.contains(file.name.base())) {
-          continue; // data, such as a list of rules
+          continue; // The file holds data, such as a list of rules.
         }
         parsed.sections().forEach(section -> mentioned.addAll(section.profiles()));
       }

@@ -9,14 +9,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects an effective configuration.
+ * The client properties that select an effective configuration.
  *
  * @param app the application's name; it need not have items of its own
  * @param profiles the requested profiles; a later one overrides an earlier one
  * @param labels the client's labels, which select variants
  * @param items additional layers below the application's; a name that ends in {@code ?} is optional
- * @param extensions the file extensions of the application's layers, lowest first
- * @param sharedApps other applications whose files apply below this one's, lowest first
+ * @param extensions the file extensions of the application's layers, lowest precedence first
+ * @param sharedApps other applications whose files apply below this one's, lowest precedence first
  * @param configServer null for Muster's own rules
  */
 public record Client(

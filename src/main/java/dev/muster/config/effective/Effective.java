@@ -11,23 +11,22 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client is configured with.
+ * A client's merged configuration.
  *
- * @param properties in the order of keys
- * @param unresolved references without a target or a default, kept as they are written: the client
- *     may know more, such as its environment
+ * @param unresolved references without a target or a default. They stay as written, because the
+ *     client may resolve them from its environment.
  */
 public record Effective(
     Layers layers, SortedMap<String, Setting> properties, List<Unresolved> unresolved) {
 
   /**
-   * A property, and where it is from.
+   * A merged property and its origin.
    *
-   * @param property with its value resolved, at the line of the winning layer
-   * @param raw the value as written; absent if there was nothing to resolve
-   * @param references keys that were looked up for the value, in that order: what is written in a
-   *     default that was not needed is not among them, the names that a key is made of are
-   * @param overrides what lower layers say of the key, the nearest first
+   * @param property the resolved value, with its line in the winning layer
+   * @param raw the value as written; null if there was nothing to resolve
+   * @param references the keys that were looked up, in order. Includes keys nested in another key,
+   *     but not those in unused defaults.
+   * @param overrides the overridden definitions, nearest layer first
    * @param writtenKey the key in the item if it differs, such as {@code %prod.db.host}
    * @param isSecret whether any part of the value comes from a secret item
    */
@@ -40,7 +39,7 @@ public record Effective(
       @Nullable String writtenKey,
       boolean isSecret) {}
 
-  /** What a lower layer says of a key. */
+  /** A definition that a higher layer overrides. */
   public record Overridden(String item, int line, String value, @Nullable Boolean secret) {
     static Overridden of(Definition lower) {
       return new Overridden(
@@ -51,14 +50,14 @@ public record Effective(
     }
   }
 
-  /** A reference in the value of a property. */
+  /** A reference that could not be resolved, and the property that contains it. */
   public record Unresolved(String key, String reference, String item, int line) {}
 
   /**
    * Merges layers.
    *
-   * @param resolve whether references are resolved
-   * @throws EffectiveException if they are cyclic or pass a limit
+   * @param resolve whether to resolve references
+   * @throws EffectiveException if references are circular or exceed a limit
    */
   static Effective of(Layers layers, boolean resolve) {
     NavigableMap<String, Definition> merged = Merge.of(layers.layers());
@@ -93,7 +92,7 @@ public record Effective(
         layers, Collections.unmodifiableSortedMap(settings), List.copyOf(unresolved));
   }
 
-  /** The properties alone. */
+  /** Returns the properties without their origins. */
   public SortedMap<String, Property> values() {
     SortedMap<String, Property> values = new TreeMap<>();
     properties.forEach((key, setting) -> values.put(key, setting.property()));

@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients are configured with. Small configurations are computed in a millisecond; of others,
- * {@link #layersAtOnce} and {@link #isLong} tell before.
+ * Computes effective configurations. Small ones take about a millisecond and can run on an event
+ * loop; {@link #layersAtOnce} and {@link Layers#isLarge} detect those that need a worker.
  */
 @Singleton
 public class EffectiveConfigs {
@@ -22,16 +22,16 @@ public class EffectiveConfigs {
   }
 
   /**
-   * The layers of a client's configuration. Their revision is a function of the state, so that a
-   * client may compare it with what another node has told. Secrets are ignored.
+   * Returns a client's layers, without secrets. Their revision depends only on the state, so a
+   * client can compare revisions from different nodes.
    *
-   * @throws EffectiveException if there are none
+   * @throws EffectiveException if a layer is unreadable, missing, circular or too large
    */
   public Layers layers(State state, Client client) {
     return layers(state, client, secret -> false);
   }
 
-  /** As {@link #layers(State, Client)}, with the secrets and canaries of a caller. */
+  /** Like {@link #layers(State, Client)}, but includes the caller's secrets and canaries. */
   public Layers layers(State state, Client client, Viewer viewer) {
     ParsedItems items = parsed.of(client);
     Layers layers =
@@ -41,7 +41,10 @@ public class EffectiveConfigs {
     return rules == null ? layers : EncryptedValues.decrypt(layers, rules.cipher(), viewer);
   }
 
-  /** What is secret is parsed each time: nothing of it is kept. */
+  /**
+   * Returns a reader that also decrypts secrets. They are parsed every time, so that no plaintext
+   * is cached.
+   */
   private ParsedItems.Reader decrypting(
       State state, String namespace, ParsedItems parser, ParsedItems.Reader plain) {
     return (item, node) -> {
@@ -54,8 +57,8 @@ public class EffectiveConfigs {
   }
 
   /**
-   * As {@link #layers}, but absent if finding them may take long, since some of them have not been
-   * read since they were changed.
+   * Like {@link #layers}, but returns null if the search needs slow parsing or decryption and must
+   * run on a worker.
    */
   public @Nullable Layers layersAtOnce(State state, Client client, Viewer viewer) {
     ConfigServerRules rules = client.configServer();
@@ -70,7 +73,10 @@ public class EffectiveConfigs {
     }
   }
 
-  /** As {@link #layers}, of a state that nobody will ask for again: nothing of it is kept. */
+  /**
+   * Like {@link #layers}, but adds nothing to the cache. Use it for a temporary state, such as a
+   * preview.
+   */
   public Layers layersOnce(State state, Client client, Viewer viewer) {
     return LayerSearch.find(
         state, client, viewer, decrypting(state, client.namespace(), parsed, parsed::once));
@@ -108,7 +114,7 @@ public class EffectiveConfigs {
         decrypting(state, namespace, parsed, parsed::get));
   }
 
-  /** What looks for a key in all items of a namespace, once; that takes long. */
+  /** Returns a single-use search over all items of a namespace. Run it on a worker. */
   public KeySearch keys(State state, String namespace) {
     return new KeySearch(state, namespace, this, parsed);
   }

@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Which keys two configurations differ in. */
+/** Compares two effective configurations. */
 public final class EffectiveDiff {
   private EffectiveDiff() {}
 
   /**
    * A key that differs.
    *
-   * @param before absent if it was added
-   * @param after absent if it was removed
+   * @param before null if the key was added
+   * @param after null if the key was removed
    */
   public record KeyChange(String key, @Nullable Setting before, @Nullable Setting after) {}
 
-  /** In the order of keys; a key whose value is the same has not changed, wherever it is from. */
+  /** Returns the changes in key order. A value that only moved to another layer is not a change. */
   public static List<KeyChange> between(Effective before, Effective after) {
     TreeSet<String> keys = new TreeSet<>(before.properties().keySet());
     keys.addAll(after.properties().keySet());

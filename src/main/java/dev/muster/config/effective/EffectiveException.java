@@ -5,11 +5,14 @@ import dev.muster.error.MusterException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** There is no effective configuration, since what it would be made of contradicts itself. */
+/**
+ * Thrown when layers cannot be merged because one is unreadable or missing, they form a cycle, or
+ * they exceed a limit.
+ */
 public final class EffectiveException extends MusterException {
   private static final long serialVersionUID = 1L;
 
-  /** A place that explains. */
+  /** The item and line that an error refers to. */
   public record Place(String item, int line) {}
 
   EffectiveException(ErrorCode code, String detail) {

@@ -1,6 +1,6 @@
 package dev.muster.config.effective;
 
-/** Every limit of effective configuration, in one place. */
+/** Limits on computing and searching effective configurations. */
 public final class EffectiveLimits {
   public static final int PROFILES_MAX = 16;
   public static final int LABELS_MAX = 32;
@@ -11,16 +11,16 @@ public final class EffectiveLimits {
   /** Warnings in the response to one write. */
   public static final int WARNINGS_MAX = 10;
 
-  /** Of the name of a profile or label, and of a label's value. */
+  /** The maximum length of a profile name, label name or label value. */
   public static final int NAME_CHARS_MAX = 128;
 
-  /** Items that one configuration is made of, each inclusion counted. */
+  /** Items in one configuration. An item counts each time it is included. */
   public static final int LAYERS_MAX = 256;
 
   /** Documents that a Spring client's search reads, active or not. Also bounds its imports. */
   public static final int SPRING_DOCUMENTS_MAX = 1_024;
 
-  /** Folders that one wildcard of a search path is tried on. */
+  /** Folders that one wildcard of a search path is matched against. */
   public static final int FOLDERS_MAX = 10_000;
 
   /** The {@code {cipher}} values of one configuration, each of which costs an RSA operation. */
@@ -28,72 +28,79 @@ public final class EffectiveLimits {
 
   public static final int INCLUDE_DEPTH_MAX = 16;
 
-  /** Items of one name that differ in what they demand of labels. */
+  /** Variants of one item, which differ in their label conditions. */
   public static final int VARIANTS_MAX = 256;
 
-  /** Contents of the layers together. */
+  /** The total content size of the layers. */
   public static final long LAYERS_BYTES_MAX = 8L << 20;
 
-  /** Properties of all layers together, the overridden ones included. */
+  /** Properties in all layers, including overridden ones. */
   public static final int PROPERTIES_MAX = 200_000;
 
   /**
-   * Characters of all keys and values of the layers, and of the item's name that is told with each:
-   * what an answer grows with.
+   * The total length of keys, values and each property's item name, which bounds the response size.
    */
   public static final long LAYERS_CHARS_MAX = 16L << 20;
 
-  /** Each name in a dotted key is looked at by itself, so that its cost grows with its square. */
+  /**
+   * Each segment of a dotted key is processed separately, so the cost is quadratic in the key's
+   * length.
+   */
   public static final int KEY_CHARS_MAX = 1_024;
 
-  /** How deep references may lead to references. */
+  /** The maximum length of a chain of references. */
   public static final int REFERENCE_DEPTH_MAX = 64;
 
-  /** How deep references may stand within each other. */
+  /** The maximum depth of references nested in one value. */
   public static final int REFERENCE_NESTING_MAX = 16;
 
   public static final int REFERENCES_MAX = 100_000;
 
-  /** Characters of all values that references were resolved in: ten lines can ask for 2^30. */
+  /** The total length of resolved values. Ten lines of references can expand to 2^30 chars. */
   public static final long RESOLVED_CHARS_MAX = 8L << 20;
 
-  /** What is parsed, or answered, without a worker: all four within about two milliseconds. */
+  /**
+   * Below all four inline limits, parsing and rendering take about two milliseconds and need no
+   * worker.
+   */
   public static final int AT_ONCE_BYTES_MAX = 16 << 10;
 
   public static final int AT_ONCE_PROPERTIES_MAX = 500;
   public static final int AT_ONCE_CHARS_MAX = 64 << 10;
 
-  /** So few that what they refer to cannot be multiplied by much. */
+  /** Low enough that references cannot expand a value by much. */
   public static final int AT_ONCE_REFERENCES_MAX = 8;
 
   public static final int PARSED_ENTRIES_MAX = 1_024;
 
-  /** Memory for parsed items, contents included; an estimate. */
+  /** The estimated memory for cached parsed items, including their content. */
   public static final long PARSED_BYTES_MAX = 80L << 20;
 
-  /** What a property takes beside its characters. */
+  /** The estimated memory overhead of a property, in addition to its chars. */
   static final int PARSED_PROPERTY_BYTES = 200;
 
   public static final int PREVIEW_CHANGES_MAX = 60;
 
-  /** Of a namespace, the first so many items are looked through for keys. */
+  /** Items of a namespace that a key search examines. */
   public static final int KEYS_ITEMS_MAX = 10_000;
 
   public static final long KEYS_BYTES_MAX = 32L << 20;
 
-  /** Applications times profiles that are computed to tell who is affected. */
+  /**
+   * Combinations of application and profile that are computed to find the affected applications.
+   */
   public static final int KEYS_CONFIGURATIONS_MAX = 500;
 
-  /** Properties that one search looks at, in items and then in configurations. */
+  /** Properties that one key search examines, in items and again in configurations. */
   public static final long KEYS_PROPERTIES_MAX = 2_000_000;
 
-  /** Characters that one search merges, references resolved. */
+  /** Chars that one key search merges, after resolving references. */
   public static final long KEYS_MERGED_CHARS_MAX = 256L << 20;
 
-  /** Places that are told of one key. */
+  /** Locations that are reported for one key. */
   public static final int KEYS_PLACES_MAX = 1_000;
 
-  /** Characters of the values, keys and items that one search tells. */
+  /** The total length of the values, keys and item names that one key search returns. */
   public static final long KEYS_TOLD_CHARS_MAX = 4L << 20;
 
   private EffectiveLimits() {}

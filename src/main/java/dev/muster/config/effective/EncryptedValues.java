@@ -18,12 +18,14 @@ final class EncryptedValues {
 
   private EncryptedValues() {}
 
-  /** Returns whether there is anything to decrypt. Without a key, that is left to the client. */
+  /**
+   * Returns whether there is anything to decrypt. Without a key, decryption is left to the client.
+   */
   static boolean areIn(Layers layers, TextCipher cipher) {
     return cipher.hasKey() && layers.layers().stream().anyMatch(layer -> count(layer) > 0);
   }
 
-  /** Decrypts the layers, and withholds those that the viewer may not reveal. May take long. */
+  /** Decrypts the layers, and withholds those that the viewer may not reveal. Can be slow. */
   static Layers decrypt(Layers layers, TextCipher cipher, Viewer viewer) {
     if (!areIn(layers, cipher)) {
       return layers;

@@ -3,12 +3,13 @@ package dev.muster.config.effective;
 import dev.muster.format.Property;
 
 /**
- * How much a configuration, or a part of it, is: what reading, merging and telling it cost. A short
- * content may have many properties, and long ones: by aliases of YAML and substitutions of HOCON.
+ * The size of a configuration or a part of it, which estimates the cost of parsing, merging and
+ * rendering it. Bytes alone are not enough, because YAML aliases and HOCON substitutions can expand
+ * a short file.
  *
- * @param bytes of the contents
- * @param chars of keys and values
- * @param references how often values refer to other keys
+ * @param bytes the content size
+ * @param chars the total length of keys and values
+ * @param references the number of references to other keys
  */
 public record Extent(long bytes, long properties, long chars, long references) {
   static final Extent NONE = new Extent(0, 0, 0, 0);
@@ -36,12 +37,12 @@ public record Extent(long bytes, long properties, long chars, long references) {
         references + more.references);
   }
 
-  /** With the name that is told beside each property. */
+  /** Adds the length of the item name, which the response repeats for each property. */
   Extent named(String item) {
     return new Extent(bytes, properties, chars + properties * item.length(), references);
   }
 
-  /** Whether merging and telling it takes more than about two milliseconds. */
+  /** Returns whether merging and rendering take more than about two milliseconds. */
   boolean isLong() {
     return bytes > EffectiveLimits.AT_ONCE_BYTES_MAX
         || properties > EffectiveLimits.AT_ONCE_PROPERTIES_MAX
@@ -49,7 +50,7 @@ public record Extent(long bytes, long properties, long chars, long references) {
         || references > EffectiveLimits.AT_ONCE_REFERENCES_MAX;
   }
 
-  /** About what it takes to keep it parsed. */
+  /** Estimates the memory needed to cache the parsed item. */
   long keptBytes() {
     return bytes + chars + properties * EffectiveLimits.PARSED_PROPERTY_BYTES;
   }

@@ -22,9 +22,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where keys are said in a namespace, and whom they concern. Looks at all items that have
- * properties, up to {@link EffectiveLimits#KEYS_ITEMS_MAX} and {@link
- * EffectiveLimits#KEYS_BYTES_MAX}; what cannot be read is left out.
+ * Finds where keys are defined and referenced in a namespace, and which applications they affect.
+ * It examines structured items up to {@link EffectiveLimits#KEYS_ITEMS_MAX} and {@link
+ * EffectiveLimits#KEYS_BYTES_MAX}, and skips secrets and items that do not parse.
  */
 public final class KeySearch {
   private static final int PAGE_ITEMS = 500;
@@ -40,19 +40,22 @@ public final class KeySearch {
 
   private record Item(String name, Node node, ParsedItem says) {}
 
-  /** A place that says a key. */
+  /** A definition of a key. The type's name is part of the OpenAPI document. */
   public record Place(String item, int line, String value, long revision) {}
 
-  /** A property whose text names the key in a reference; a key that is made of others is none. */
+  /**
+   * A property that references the key literally. Keys built from other references are not
+   * detected.
+   */
   public record User(String key, String item, int line, String value) {}
 
   /**
-   * A configuration that the key has a part in, for clients without labels.
+   * A configuration that defines or references the key, for clients without labels.
    *
-   * @param profile absent for clients without one
-   * @param winner what is said of the key there; absent if it is only referred to
-   * @param through keys whose values depend on it, directly or not
-   * @param fault why the configuration cannot be computed; absent if it can
+   * @param profile null for clients without a profile
+   * @param winner the effective definition; null if the key is only referenced
+   * @param through the keys whose values depend on it, directly or indirectly
+   * @param fault why the configuration cannot be computed; null if it can
    */
   public record Affected(
       String app,
@@ -61,14 +64,14 @@ public final class KeySearch {
       List<String> through,
       @Nullable String fault) {}
 
-  /** All about a key. */
+  /** The definitions of a key, the references to it and the affected configurations. */
   public record Uses(
       List<Place> places, List<User> users, List<Affected> affected, boolean truncated) {}
 
-  /** A key, and the items that say it. */
+  /** A key and the items that define it. */
   public record Key(String key, List<String> items) {}
 
-  /** Some keys; {@code more} tells whether others follow. */
+  /** A page of keys. {@code more} is true if another page follows. */
   public record Page(List<Key> keys, boolean more, boolean truncated) {}
 
   KeySearch(State state, String namespace, EffectiveConfigs configs, ParsedItems parsed) {
@@ -78,7 +81,7 @@ public final class KeySearch {
     this.parsed = parsed;
   }
 
-  /** One by one: parsed, all of them together would be too much to keep. */
+  /** Visits the items one at a time, because all parsed items together could exhaust the heap. */
   private void forEachItem(Consumer<Item> use) {
     String after = "";
     int looked = 0;
@@ -110,9 +113,8 @@ public final class KeySearch {
     } while (page.more());
   }
 
-  // ---- keys
 
-  /** Keys that begin with a prefix, after a key, in their order. */
+  /** Returns the keys with a prefix in sorted order, starting after the given key. */
   public Page page(String prefix, String after, int limit) {
     SortedMap<String, List<String>> found = new TreeMap<>();
     forEachItem(
@@ -138,9 +140,8 @@ public final class KeySearch {
     return new Page(more ? keys.subList(0, limit) : keys, more, truncated);
   }
 
-  // ---- one key
 
-  /** Where a key is said, and who depends on it. */
+  /** Finds a key's definitions and everything that depends on it. */
   public Uses uses(String key) {
     List<Place> places = new ArrayList<>();
     List<User> users = new ArrayList<>();
@@ -245,7 +246,7 @@ public final class KeySearch {
     return effective;
   }
 
-  /** The keys whose values depend on a key, those nearest to it first. */
+  /** Returns the keys whose values depend on a key, in breadth-first order. */
   private static List<String> dependents(Effective effective, String key) {
     Map<String, List<String>> users = new HashMap<>();
     effective

@@ -7,8 +7,8 @@ import java.util.Map;
  * An item, or one document or profile section of it, as part of a configuration.
  *
  * @param section its position among the item's documents and profile sections, active or not
- * @param revision of the item, or of the rollout's content
- * @param why it applies, such as {@code defaults} or {@code profile prod}
+ * @param revision the revision of the item, or of the rollout's content
+ * @param why the reason it applies, such as {@code defaults} or {@code profile prod}
  * @param prefixRank the position of its {@code %profile} prefix among the active profiles, or -1
  * @param properties by effective key; each property keeps its key as written in the item
  */
@@ -22,7 +22,7 @@ public record Layer(
     boolean isCanary,
     int prefixRank,
     Map<String, Property> properties) {
-  /** The reason of a Spring client's layer that {@code muster.include} brings in. */
+  /** The reason given for a Spring client's layer that comes from {@code muster.include}. */
   public static final String INCLUDED = "included";
 
   Layer withSecrets(Map<String, Property> decrypted) {

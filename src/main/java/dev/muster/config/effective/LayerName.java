@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 record LayerName(String folder, String base) {
   static final String DEFAULTS = "application";
 
-  /** Returns null if no layer has such an extension. */
+  /** Parses an item name. Returns null if its extension is not that of a layer. */
   static @Nullable LayerName parse(String item) {
     int slash = item.lastIndexOf('/');
     int dot = item.lastIndexOf('.');
@@ -27,7 +27,7 @@ record LayerName(String folder, String base) {
     return name.extensions(Client.EXTENSIONS).contains(item.substring(dot + 1)) ? name : null;
   }
 
-  /** Returns the names of the applications' layers without a profile, lowest first. */
+  /** Returns the names of the applications' layers without a profile, lowest precedence first. */
   static List<LayerName> of(List<String> apps) {
     List<String> bases =
         Stream.concat(Stream.of(DEFAULTS), apps.stream())
@@ -53,8 +53,8 @@ record LayerName(String folder, String base) {
   }
 
   /**
-   * Returns the extensions that count: {@code application.conf} is HOCON, {@code nginx.conf} is
-   * not.
+   * Returns the extensions that apply to this name: {@code application.conf} is HOCON, {@code
+   * nginx.conf} is not.
    */
   List<String> extensions(List<String> requested) {
     return profileAfter(DEFAULTS) != null

@@ -184,7 +184,10 @@ final class LayerSearch {
     return state.tree().find(NamespaceNodes.configs(client.namespace()));
   }
 
-  /** Finds a node. A missing one can only appear by a change to the nearest folder's children. */
+  /**
+   * Finds a node. A missing node can only appear through a change to the nearest folder's children,
+   * so the result depends on those.
+   */
   private @Nullable Node lookUp(String name) {
     Node node = root();
     for (String segment : name.split("/", -1)) {

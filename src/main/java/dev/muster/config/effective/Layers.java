@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The inputs of a configuration.
  *
- * @param layers lowest first; a later one overrides an earlier one
+ * @param layers lowest precedence first
  * @param ignored items and documents that look like layers but do not apply
  * @param profiles the active profiles, with defaults applied and groups expanded
- * @param revision the newest that may have changed any of this; it grows with every change
- * @param extent of all layers together
+ * @param revision the latest revision that may have affected the layers; it grows with every change
+ * @param extent the total size of the layers
  */
 public record Layers(
     List<Layer> layers,

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An item parsed as a layer.
  *
- * @param sections in the order of the text; none if there is a fault
- * @param fault why the item cannot be a layer
+ * @param sections in source order; empty if there is an error
+ * @param fault why the item cannot be a layer, or null
  */
 record ParsedItem(List<Section> sections, @Nullable Problem fault, Extent extent) {
 
@@ -43,7 +43,7 @@ record ParsedItem(List<Section> sections, @Nullable Problem fault, Extent extent
                 + EffectiveLimits.LAYERS_MAX
                 + " documents and profile sections.");
         if (extent.chars() > EffectiveLimits.LAYERS_CHARS_MAX) {
-          break; // too large for any configuration, which the layer search reports
+          break; // The item is too large for any configuration, which the layer search reports.
         }
       }
       return new ParsedItem(

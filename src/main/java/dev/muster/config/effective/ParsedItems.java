@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  * never waits for a worker, and two threads may parse the same item.
  */
 final class ParsedItems {
-  /** The same bytes, not equal ones: comparing must not cost what parsing does. */
+  /**
+   * A cache key that compares content by identity, because comparing bytes would cost as much as
+   * parsing.
+   */
   private record Key(Bytes content, String type, Format format, boolean forSpring) {
     static Key of(String item, Node node, boolean forSpring) {
       Content content = Content.of(node);
@@ -37,17 +40,17 @@ final class ParsedItems {
     }
   }
 
-  /** What tells what an item says. */
+  /** Supplies the parsed form of an item. */
   interface Reader {
     ParsedItem read(String item, Node node);
   }
 
-  /** Thrown where more would have to be parsed than may be at once. */
+  /** Thrown by the inline reader when parsing must move to a worker. */
   static final class TooLongException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private TooLongException() {
-      super("too long", null, false, false);
+      super("parsing needs a worker", null, false, false);
     }
   }
 
@@ -83,26 +86,26 @@ final class ParsedItems {
     return forSpring ? SpringItems.parse(item, content) : ParsedItem.of(item, content);
   }
 
-  /** The item parsed, if that is known. */
+  /** Returns the cached item, or null. */
   @Nullable ParsedItem known(String item, Node node) {
     return cache.getIfPresent(Key.of(item, node, forSpring));
   }
 
-  /** The item parsed, for once: what nobody has asked for since is not kept. */
+  /** Returns the cached item, or parses it without caching the result. */
   ParsedItem once(String item, Node node) {
     ParsedItem known = known(item, node);
     return known == null ? parse(item, Content.of(node)) : known;
   }
 
   /**
-   * Parses for one search what takes no more than about two milliseconds together, and throws a
-   * {@link TooLongException} for what may take longer.
+   * Returns a reader for one search on an event loop. It parses for about two milliseconds in
+   * total, and then throws {@link TooLongException}.
    */
   Reader atOnce() {
     int[] bytesLeft = {EffectiveLimits.AT_ONCE_BYTES_MAX};
     return (item, node) -> {
       if (Content.of(node).isSealed()) {
-        throw new TooLongException(); // its key may be elsewhere
+        throw new TooLongException(); // Decryption may block on a key service.
       }
       ParsedItem known = known(item, node);
       if (known != null) {

@@ -26,30 +26,30 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * What the state would be after changes that are not published. The state itself computes it, as it
- * would for an entry of the log; nobody but the caller sees the result.
+ * Computes the state that unpublished changes would produce. It runs the real state machine on a
+ * log entry that is never proposed, so only the caller sees the result.
  */
 public final class Preview {
-  /** Of no node: their names are not empty. */
+  /** A proposer name that no node has, because node names are never empty. */
   private static final String NOBODY = "";
 
   private Preview() {}
 
   /**
-   * A change of an item.
+   * A change to an item.
    *
-   * @param content what it would hold; absent if it would be deleted
+   * @param content the new content, or null to delete the item
    */
   public record Edit(String item, @Nullable Content content) {}
 
   /**
-   * The state after the changes, or why it would refuse them.
+   * The state after the changes, or the reason they would be rejected.
    *
-   * @param unknown an item that would be deleted and does not exist; absent if all do
+   * @param unknown an item to delete that does not exist, or null
    */
   public record Outcome(State state, Reply.@Nullable Refused refused, @Nullable String unknown) {}
 
-  /** Tries changes of different items, all in one revision. */
+  /** Applies changes to distinct items in one revision. */
   public static Outcome of(State state, String namespace, List<Edit> edits) {
     List<Change> changes = new ArrayList<>();
     Set<Path> put = new HashSet<>();
@@ -79,7 +79,7 @@ public final class Preview {
     return apply(state, changes);
   }
 
-  /** Tries turning the namespace setting {@code appNamedLayers} on or off. */
+  /** Applies a change to the namespace setting {@code appNamedLayers}. */
   public static Outcome withAppNamedLayers(State state, String namespace, boolean enabled) {
     Node node = Objects.requireNonNull(NamespaceNodes.find(state, namespace));
     return apply(
@@ -104,7 +104,7 @@ public final class Preview {
         : new Outcome(step.state(), null, null);
   }
 
-  /** A node goes with its item, unless something is below it. */
+  /** Deletes the node of a deleted item, unless it has or gains children. */
   private static void deleteEmptied(
       State state, Path path, Edit edit, Set<Path> put, List<Change> changes) {
     Node node = state.tree().find(path);

@@ -26,14 +26,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the effective configurations that fail after a write. The write itself stands, because
+ * Finds the effective configurations that fail after a write. The write is not rejected, because
  * related items may be published in any order.
  */
 public final class PublishCheck {
   /**
    * A configuration that cannot be computed.
    *
-   * @param items those that were read up to the failure; the detail may quote them
+   * @param items the items that were read up to the failure; the detail may quote them
    */
   public record Failure(Client client, String detail, Set<String> items) {}
 
@@ -68,7 +68,7 @@ public final class PublishCheck {
                     : reader.read(item, node);
   }
 
-  /** Returns false if the items plainly break nothing. It is quick enough for an event loop. */
+  /** Returns false if the items obviously break nothing. Fast enough for an event loop. */
   public boolean isNeeded() {
     try {
       return !written.stream().allMatch(this::isSelfContained);
@@ -99,7 +99,10 @@ public final class PublishCheck {
     return List.copyOf(failures.values());
   }
 
-  /** Spares most writes the search: a small layer of plain values depends on nothing else. */
+  /**
+   * Returns whether an item is a small layer of literal values, which cannot break a configuration.
+   * This lets most writes skip the search.
+   */
   private boolean isSelfContained(String item) {
     Node node = Configs.find(state, namespace, item);
     if (node == null) {
@@ -173,7 +176,7 @@ public final class PublishCheck {
     }
   }
 
-  /** Gets the canaries of the written items, and collects the items that are read. */
+  /** A viewer that receives the canaries of the written items and records which items are read. */
   private record Tracking(Predicate<String> revealed, Set<String> written, Set<String> used)
       implements Viewer {
     @Override

@@ -15,16 +15,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves the references between merged properties. Each property is resolved once, so that the
- * work grows with what comes out, and that is bounded.
+ * Resolves the references between merged properties. Each property is resolved once, so the work is
+ * proportional to the output, which is limited.
  */
 final class References {
   /**
-   * What a property says once its references are resolved.
+   * A property's value after resolving its references.
    *
-   * @param keys that were looked up for its value itself, those that others are made of included;
-   *     empty for a plain value
-   * @param unresolved references that were kept as they are written
+   * @param keys the keys that were looked up directly, including those nested in another key; empty
+   *     for a literal value
+   * @param unresolved references that stay as written
    * @param isSecret whether any part of the value comes from a secret item
    */
   record Resolved(
@@ -39,7 +39,7 @@ final class References {
   private final Function<String, @Nullable Definition> merged;
   private final Map<String, Resolved> resolved = new HashMap<>();
 
-  /** The keys that are being resolved, from the outermost on. */
+  /** The keys that are being resolved, outermost first. */
   private final Set<String> path = new LinkedHashSet<>();
 
   private long references;
@@ -60,7 +60,7 @@ final class References {
     return out.toString();
   }
 
-  /** What a property says that is there. */
+  /** Resolves a defined property and caches the result. */
   Resolved resolve(String key, Definition definition) {
     Resolved known = resolved.get(key);
     if (known != null) {
@@ -100,8 +100,8 @@ final class References {
   }
 
   /**
-   * A value that is one reference is of the kind of what it refers to. The default of one of HOCON
-   * is what that text says without it, so it has a kind, too.
+   * Returns the type of a resolved value. A single reference has the type of its target. If a HOCON
+   * reference falls back to its default, it has the type of that literal.
    */
   private Kind kind(Property written, Template template) {
     Template.Part.Reference only = template.only();
@@ -145,7 +145,7 @@ final class References {
     Definition target = merged.apply(key);
     if (target != null) {
       Resolved found = resolve(key, target);
-      append(out, found.value()); // what is unresolved in there is told of that property
+      append(out, found.value()); // The target reports its own unresolved references.
     } else if (reference.otherwise() != null) {
       write(reference.otherwise(), out, keys, unresolved);
     } else {

@@ -27,12 +27,15 @@ public final class SpringEnvironment {
     lowestFirst.add(new Layer(OVERRIDES, 0, 0, "", OVERRIDES, false, false, -1, properties));
   }
 
-  /** Returns the layers, lowest first. The last one holds the overrides. */
+  /** Returns the layers, lowest precedence first. The last one holds the overrides. */
   public List<Layer> layers() {
     return Collections.unmodifiableList(lowestFirst);
   }
 
-  /** Merges the layers. The keys with the same text before a bracket come from one layer. */
+  /**
+   * Merges the layers. A list is replaced as a whole, so all keys with the same text before a
+   * bracket come from one layer.
+   */
   public Map<String, Property> merged() {
     Map<String, Property> merged = new LinkedHashMap<>();
     Map<String, Map<String, Property>> lists = new LinkedHashMap<>();

@@ -49,7 +49,10 @@ final class SpringSearch {
   /** Empty during the first expansion. */
   private List<String> profiles = List.of();
 
-  /** A document and those that it brings in. All lists are ordered highest first. */
+  /**
+   * A document and the documents that it imports or includes. All lists are ordered highest
+   * precedence first.
+   */
   private static final class Source {
     final @Nullable Loaded item;
     final Section section;

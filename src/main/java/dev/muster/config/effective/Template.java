@@ -9,30 +9,29 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value with references in it, by the rules of Spring 6.2: {@code ${key}}, {@code
- * ${key:default}}, either of which may have references within; a backslash before the dollar makes
- * it text, and is dropped then. Braces within a reference are counted; one that is not closed is
- * text.
+ * A parsed value that contains references, by the rules of Spring 6.2: {@code ${key}} or {@code
+ * ${key:default}}, where both parts may contain references. A backslash before the dollar sign
+ * escapes it and is dropped. Braces inside a reference must balance, and an unclosed reference is
+ * literal text.
  */
 record Template(List<Part> parts) {
 
-  /** Some text, or a reference. */
+  /** Literal text or a reference. */
   sealed interface Part {
-    /** As it is. */
     record Text(String text) implements Part {}
 
     /**
-     * A reference.
+     * A reference to another key.
      *
-     * @param written with its braces
-     * @param otherwise what stands for it if there is no such key; absent for nothing
+     * @param written the source text, including the braces
+     * @param otherwise the default, or null if there is none
      */
     record Reference(String written, Template key, @Nullable Template otherwise) implements Part {}
   }
 
   private static final String START = "${";
 
-  /** Absent if there is nothing to resolve, nor an escape to drop. */
+  /** Parses a property's value. Returns null if it has no references or escapes. */
   static @Nullable Template of(Property property) {
     if (!property.value().contains(START)) {
       return null;
@@ -45,12 +44,15 @@ record Template(List<Part> parts) {
     return parts.size() == 1 && parts.get(0) instanceof Part.Text only && only.text().equals(text);
   }
 
-  /** The one reference that this consists of, if it does. */
+  /** Returns the reference if it is the whole template, otherwise null. */
   Part.@Nullable Reference only() {
     return parts.size() == 1 && parts.get(0) instanceof Part.Reference only ? only : null;
   }
 
-  /** The keys that it refers to as they are written; what is itself made of references is not. */
+  /**
+   * Returns the literal keys that are referenced. For a key built from references, returns the
+   * inner keys.
+   */
   List<String> keys() {
     Set<String> keys = new LinkedHashSet<>();
     collectKeys(keys);
@@ -73,7 +75,7 @@ record Template(List<Part> parts) {
     }
   }
 
-  /** Absent if there are references in it. */
+  /** Returns the literal text, or null if the template contains references. */
   @Nullable String asText() {
     StringBuilder text = new StringBuilder();
     for (Part part : parts) {
@@ -94,7 +96,10 @@ record Template(List<Part> parts) {
   private static final class Parser {
     private final String text;
 
-    /** Where the closing brace is of the reference that starts at an index; 0 if it has none. */
+    /**
+     * The offset of the closing brace of the reference that starts at each offset, or 0 if there is
+     * none.
+     */
     private final int[] ends;
 
     Parser(String text) {
@@ -161,7 +166,10 @@ record Template(List<Part> parts) {
           text.substring(start, end + 1), key, colon < 0 ? null : parse(colon + 1, end, depth + 1));
     }
 
-    /** Where the default begins: the first colon outside of references within, not escaped. */
+    /**
+     * Returns the offset of the first unescaped colon outside nested references, which starts the
+     * default, or -1.
+     */
     private int colon(int from, int to) {
       for (int i = from; i < to; i++) {
         if (text.startsWith(START, i) && ends[i] > 0 && ends[i] < to) {

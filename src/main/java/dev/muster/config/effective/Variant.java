@@ -13,11 +13,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An item {@code application+anything.yaml}: a layer for clients whose labels fulfil its
- * conditions, which are the item's own labels {@code for.NAME}.
+ * An item such as {@code application+anything.yaml}, which is a layer only for clients with
+ * matching labels. Its conditions are the item's own labels named {@code for.NAME}.
  */
 record Variant(String item, Node node, SortedMap<String, String> conditions) {
-  /** How the labels of an item are named that are conditions. */
+  /** The prefix of the item labels that are conditions. */
   private static final String CONDITION = "for.";
 
   static Variant of(String item, Node node) {
@@ -58,7 +58,9 @@ record Variant(String item, Node node, SortedMap<String, String> conditions) {
     return variants;
   }
 
-  /** Why it does not apply to a client; absent if it does. */
+  /**
+   * Returns why the variant does not apply to a client with these labels, or null if it applies.
+   */
   @Nullable String ignoredFor(SortedMap<String, String> labels) {
     if (conditions.isEmpty()) {
       return "The variant has no conditions. Give it labels named 'for.NAME', such as for.zone=a.";

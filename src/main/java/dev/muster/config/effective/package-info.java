@@ -1,8 +1,7 @@
 /**
- * What an application is configured with in effect: the items of a namespace that apply to it, one
- * above the other, merged key by key, references between them resolved. Pure functions of a {@link
- * dev.muster.store.core.State}: every node gives the same answer. {@code
- * docs/effective-configuration.md} has the rules.
+ * Effective configuration: the items that apply to an application, layered, merged key by key and
+ * with references resolved. The result is a pure function of a {@link dev.muster.store.core.State},
+ * so every node computes the same one. {@code docs/effective-configuration.md} has the rules.
  */
 @NullMarked
 package dev.muster.config.effective;

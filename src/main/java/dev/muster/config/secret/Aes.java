@@ -9,7 +9,10 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/** AES-256-GCM with random nonces, each in front of what it was used for. */
+/**
+ * AES-256-GCM. The output is a random nonce followed by the ciphertext and tag, and the context is
+ * the associated data.
+ */
 final class Aes {
   static final int KEY_BYTES = 32;
 
@@ -38,11 +41,11 @@ final class Aes {
       byte[] sealed = cipher(Cipher.ENCRYPT_MODE, key, nonce, context).doFinal(clear);
       return ByteBuffer.allocate(NONCE_BYTES + sealed.length).put(nonce).put(sealed).array();
     } catch (GeneralSecurityException impossible) {
-      throw new IllegalStateException(impossible); // every Java platform has it
+      throw new IllegalStateException(impossible); // Every Java platform supports AES-GCM.
     }
   }
 
-  /** What was sealed; absent if it was not by this key, or in another context. */
+  /** Returns the plaintext, or null if the key or context is wrong or the data is corrupt. */
   static byte @Nullable [] open(byte[] key, byte[] sealed, byte[] context) {
     if (sealed.length < OVERHEAD_BYTES) {
       return null;

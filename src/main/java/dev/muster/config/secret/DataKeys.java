@@ -21,58 +21,59 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * The keys that seal secrets: {@code /muster/secrets/{namespace}/{number}}, each wrapped by a
- * master key whose id it has as an attribute. They go with the namespace, and with them whatever
- * they have sealed. The newest one seals, until it has done so for long.
+ * Manages the data keys that encrypt secrets. Each is stored at {@code
+ * /muster/secrets/{namespace}/{number}}, wrapped by a master key whose id is in an attribute. The
+ * newest key encrypts new secrets until it is rotated. Deleting a namespace deletes its keys, which
+ * makes its secrets unreadable.
  */
 public final class DataKeys {
-  /** Where those of all namespaces are. */
+  /** The parent of all namespaces' data keys. */
   public static final Path ALL = Path.of("/muster/secrets");
 
-  /** What is sealed later is sealed by another key. */
+  /** A data key is rotated after this age. */
   static final long AGE_MILLIS_MAX = TimeUnit.DAYS.toMillis(90);
 
   /**
-   * The same by revisions, of which each holds one use at most. With the tries that failed it stays
-   * far below the 2^32 uses after which random nonces may be the same.
+   * A data key is also rotated after this many revisions. A revision uses a key at most once, so
+   * even with failed attempts this stays far below GCM's limit of 2^32 random nonces.
    */
   static final long AGE_REVISIONS_MAX = 1L << 28;
 
-  /** So many are kept unwrapped. */
+  /** The number of unwrapped keys to cache. */
   static final int KNOWN_MAX = 1_000;
 
   private static final String MASTER = "master";
 
   private final MasterKeys masters;
 
-  /** By the path of the node that it was unwrapped from. */
+  /** Unwrapped keys by the path of their node. */
   private final Map<Path, Known> known = new ConcurrentHashMap<>();
 
   DataKeys(MasterKeys masters) {
     this.masters = masters;
   }
 
-  /** What came of unwrapping one, or will come of it: for all who need it. */
+  /** A completed or in-flight unwrap, shared by all callers. */
   private record Known(Bytes wrapped, CompletableFuture<Bytes> key, AtomicBoolean isRetried) {
     Known(Bytes wrapped) {
       this(wrapped, new CompletableFuture<>(), new AtomicBoolean());
     }
 
-    /** Whether it has failed, and the one who asks is the first to try again. */
+    /** Returns true if the unwrap failed and this caller is the first to retry it. */
     boolean claimRetry() {
       return key.isCompletedExceptionally() && isRetried.compareAndSet(false, true);
     }
   }
 
   /**
-   * A key that seals.
+   * A data key to encrypt with.
    *
-   * @param guards that it is still there, or that nobody else has made it
-   * @param changes that make it; none if it is there
+   * @param guards require that the key still exists, or that no other writer created it first
+   * @param changes create the key; empty if it exists
    */
   record DataKey(int number, Bytes key, List<Guard> guards, List<Change> changes) {}
 
-  /** Where those of a namespace are. */
+  /** Returns the parent of a namespace's data keys. */
   public static Path of(String namespace) {
     return ALL.child(namespace);
   }
@@ -81,19 +82,21 @@ public final class DataKeys {
     return of(namespace).child(String.format(Locale.ROOT, "%09d", number));
   }
 
-  /** The id of the master key that wraps a data key. */
+  /** Returns the id of the master key that wraps a data key. */
   static String master(Node dataKey) {
     return dataKey.attributes().getOrDefault(MASTER, "");
   }
 
-  /** That a key is what it was when something was sealed by it; absent if there is none. */
+  /**
+   * Returns a guard that the key has not been deleted or re-created, or null if it does not exist.
+   */
   static @Nullable Guard unchanged(State state, String namespace, int number) {
     Path path = of(namespace, number);
     Node node = state.tree().find(path);
     return node == null ? null : new Guard.Created(path, node.stat().createdRevision());
   }
 
-  /** The key of that number; absent if there is none. */
+  /** Returns the unwrapped key with this number, or null if it does not exist. */
   @Nullable Bytes find(State state, String namespace, int number) {
     Path path = of(namespace, number);
     Node node = state.tree().find(path);
@@ -101,9 +104,9 @@ public final class DataKeys {
   }
 
   /**
-   * However many need it at once, the master key is asked once. If that fails, the next one asks
-   * again, and who comes meanwhile does not wait, but is told how it failed: a service that hangs
-   * would take the workers from those who need no key.
+   * Unwraps a key once for all concurrent callers. After a failure the next caller retries, while
+   * the others fail immediately with the previous error, so that a hanging key service cannot
+   * occupy all workers.
    */
   private Bytes unwrapped(Path path, Node node) {
     Known mine = new Known(node.data());
@@ -114,7 +117,7 @@ public final class DataKeys {
       return await(last.key);
     }
     CompletableFuture<Bytes> done =
-        mine.key.completeAsync( // by this thread, whatever is thrown
+        mine.key.completeAsync( // Runs on this thread, and completes the future whatever is thrown.
             () -> Bytes.wrap(masters.unwrap(master(node), node.data().array(), context(path))),
             Runnable::run);
     known.replace(path, last, mine);
@@ -139,12 +142,18 @@ public final class DataKeys {
     }
   }
 
-  /** None can be put in the place of another. */
+  /**
+   * Returns the associated data that binds a wrapped key to its path, so that keys cannot be
+   * swapped.
+   */
   static byte[] context(Path path) {
     return Bytes.utf8("data key " + path).array();
   }
 
-  /** The key to seal by: the newest, or one that is made with what it seals. */
+  /**
+   * Returns the key to encrypt with: the newest one, or a new one that is created in the same
+   * transaction.
+   */
   DataKey current(State state, String namespace, List<Change> pending) {
     // An earlier item of the same transaction may already be creating the key.
     for (Change change : pending) {
@@ -168,7 +177,7 @@ public final class DataKeys {
       try {
         return made(namespace, newest + 1, all);
       } catch (SecretException away) {
-        // The old one is good enough until there is a master key again.
+        // Keeps using the old key until the master key is available again.
       }
     }
     List<Guard> guards = List.of(new Guard.Created(path, node.stat().createdRevision()));
@@ -203,7 +212,7 @@ public final class DataKeys {
                 false)));
   }
 
-  /** What has a data key wrapped by another master key. */
+  /** Returns the change that wraps a data key with another master key. */
   Change rewrapped(Path path, Node dataKey, String master) {
     byte[] key = masters.unwrap(master(dataKey), dataKey.data().array(), context(path));
     return new Change.Put(

@@ -19,34 +19,37 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Master keys that no node ever has: a program wraps and unwraps by them, mostly by asking a key
- * management system. It is run with the arguments {@code wrap ID} or {@code unwrap ID}, reads a
- * line and writes one.
+ * Delegates wrapping and unwrapping to an external program, usually a client of a key management
+ * service, so that no node holds the master keys. The program is run with the arguments {@code wrap
+ * ID} or {@code unwrap ID}, reads one line and writes one line.
  */
 public final class KeyCommand {
-  /** Enough for a service that is far away. */
+  /** Allows for a remote key service. */
   private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(10);
 
-  /** What takes longer to fail is taken for one that hangs, such as by trying again for long. */
+  /** A run that takes longer than this to fail counts as hanging. */
   private static final Duration FAILS_WITHIN = Duration.ofSeconds(1);
 
   private static final Duration WARNS_EVERY = Duration.ofMinutes(1);
 
-  /** Programs that run at once; who needs another one waits. */
+  /** The maximum number of concurrent runs. Further callers wait. */
   private static final int AT_ONCE_MAX = 8;
 
   private static final int HASH_BYTES = 32;
   private static final Logger LOG = Logger.getLogger("muster");
 
-  /** Without its arguments, which may have a password among them. */
+  /**
+   * The program's path for log messages. Its arguments are omitted because they may contain a
+   * password.
+   */
   private final String file;
 
   private final LineProgram program;
   private final Semaphore turns = new Semaphore(AT_ONCE_MAX);
 
   /**
-   * Whether it took long to fail when it was asked last. While that is so, one at a time tries it,
-   * and all others are refused at once: they would take the workers from those who need no key.
+   * True if the last run failed slowly. In that state only one caller at a time runs the program
+   * and the others fail immediately, so that they do not occupy the shared workers.
    */
   private volatile boolean hangs;
 
@@ -60,9 +63,9 @@ public final class KeyCommand {
   }
 
   /**
-   * A program and its first arguments, with spaces between.
+   * Parses a command line of a program and its leading arguments, separated by whitespace.
    *
-   * @throws IllegalArgumentException if there is no such program
+   * @throws IllegalArgumentException if the program is not an executable file with an absolute path
    */
   public static KeyCommand of(String command) {
     List<String> parts = List.of(command.strip().split("\\s+"));
@@ -81,7 +84,7 @@ public final class KeyCommand {
     return new KeyCommand(parts, ANSWERS_WITHIN);
   }
 
-  /** The key that the program knows by an id. */
+  /** Returns the master key that the program manages under this id. */
   MasterKey key(String id) {
     return new MasterKey() {
       @Override
@@ -93,7 +96,7 @@ public final class KeyCommand {
                 .array();
         String line = ask("wrap", id, Base64.getEncoder().encodeToString(clear));
         byte[] wrapped = line.getBytes(StandardCharsets.US_ASCII);
-        if (!Arrays.equals(dataKey, unwrap(wrapped, context))) { // before anything is sealed by it
+        if (!Arrays.equals(dataKey, unwrap(wrapped, context))) { // Verifies the round trip before the key encrypts anything.
           throw failure(id, "did not return the original key after wrap and unwrap");
         }
         return wrapped;
@@ -108,8 +111,8 @@ public final class KeyCommand {
   }
 
   /**
-   * The hash that is wrapped with it shows that it is what it was, for the same context: not every
-   * service sees to that.
+   * Extracts the data key from the program's output, or returns null if its hash does not match.
+   * The hash binds the key to its context, because not every key service authenticates its data.
    */
   private byte @Nullable [] dataKey(String id, String answer, byte[] context) {
     byte[] clear;
@@ -167,7 +170,10 @@ public final class KeyCommand {
     }
   }
 
-  /** What it was is for those who run the node, not for its clients. */
+  /**
+   * Logs the cause for operators, at a limited rate, and returns an error that hides it from
+   * clients.
+   */
   private synchronized SecretException failure(String id, String what) {
     long now = System.nanoTime();
     if (now - warnedNanos > WARNS_EVERY.toNanos()) {

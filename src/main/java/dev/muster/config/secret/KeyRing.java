@@ -15,21 +15,20 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Master keys that a node is given as a text: {@code id:key} with commas or line ends between, each
- * key 32 bytes in base64, or {@code id:command} if a program has it. The first one wraps, all
- * unwrap. The text is read anew whenever it is needed, so that a key can be added to a file while
- * the node runs.
+ * Master keys from a setting or a file. Entries are separated by commas or line breaks. Each is
+ * {@code id:key} with 32 bytes in base64, or {@code id:command} if the key command manages it.
+ *
+ * <p>The first key wraps new data keys, and all keys can unwrap. The text is read on every use, so
+ * that a key can be added to the file without a restart.
  */
 public final class KeyRing implements MasterKeys {
-  /** What an id is. */
   public static final String ID_RULE = "1 to 64 ASCII letters, digits, '.', '_' or '-'";
 
   private static final Pattern ID = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
-  /** How an operator gives a node its keys. */
   private static final String HOW = "Set muster.secrets.key-file or muster.secrets.keys";
 
-  /** In the place of a key that a program has. */
+  /** Replaces the key material of a key that the key command manages. */
   private static final String COMMAND = "command";
 
   private final Supplier<String> text;
@@ -41,20 +40,21 @@ public final class KeyRing implements MasterKeys {
   }
 
   /**
-   * The keys of a text.
+   * Creates a key ring from a text.
    *
-   * @param command has those that are not in it
-   * @throws IllegalArgumentException if they are none; the text is not repeated
+   * @param command handles the {@code id:command} entries
+   * @throws IllegalArgumentException if the text is malformed or has no keys; the message never
+   *     quotes key material
    */
   public static KeyRing of(String text, @Nullable KeyCommand command) {
     return checked(new KeyRing(() -> text, command));
   }
 
   /**
-   * The keys of a file, as it is whenever they are needed.
+   * Creates a key ring from a file, which is read on every use.
    *
-   * @param command has those that are not in it
-   * @throws IllegalArgumentException if there are none in it
+   * @param command handles the {@code id:command} entries
+   * @throws IllegalArgumentException if the file is unreadable, malformed or has no keys
    */
   public static KeyRing of(Path file, @Nullable KeyCommand command) {
     return checked(
@@ -119,7 +119,7 @@ public final class KeyRing implements MasterKeys {
     try {
       key = Base64.getDecoder().decode(said);
     } catch (IllegalArgumentException malformed) {
-      throw new IllegalArgumentException("Key '" + id + "' is not valid base64."); // not what it is
+      throw new IllegalArgumentException("Key '" + id + "' is not valid base64."); // The cause is dropped because it could quote the key.
     }
     if (key.length != Aes.KEY_BYTES) {
       throw new IllegalArgumentException(
@@ -138,7 +138,7 @@ public final class KeyRing implements MasterKeys {
     };
   }
 
-  /** As they are now; what was in order when the node started may be so no longer. */
+  /** Reads the current keys. This can fail even though they were valid at startup. */
   private Map<String, MasterKey> keys() {
     try {
       return read();
@@ -164,7 +164,7 @@ public final class KeyRing implements MasterKeys {
     return keys().keySet().stream().findFirst().orElse(null);
   }
 
-  /** Tries all keys, which may take its time, and tells the ids of those that do not work now. */
+  /** Tests every key and returns the ids of those that fail. May block on the key command. */
   public List<String> broken() {
     List<String> broken = new ArrayList<>();
     for (Map.Entry<String, MasterKey> key : keys().entrySet()) {

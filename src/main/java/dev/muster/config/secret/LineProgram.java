@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A program that is given a line, and answers by one. */
+/** Runs an external program that reads one line from stdin and writes one line to stdout. */
 final class LineProgram {
   static final int LINE_BYTES_MAX = 16 << 10;
 
@@ -23,22 +23,20 @@ final class LineProgram {
   private final List<String> command;
   private final Duration limit;
 
-  /**
-   * @param limit the program is killed after it
-   */
+  /** Creates a runner that kills the program after the timeout. */
   LineProgram(List<String> command, Duration limit) {
     this.command = command;
     this.limit = limit;
   }
 
-  /** Whether a text is one line of ASCII, and nothing in it is invisible. */
+  /** Returns whether the text is one non-empty line of printable ASCII. */
   static boolean isLine(String text) {
     return !text.isEmpty() && text.chars().allMatch(each -> each >= ' ' && each <= '~');
   }
 
   /**
-   * Whether a variable of the environment sets {@code muster.secrets.keys}, which is not for other
-   * programs. Its name may be in lower case, have other signs than '_', and begin with a profile.
+   * Returns whether an environment variable sets {@code muster.secrets.keys}, which child processes
+   * must not inherit. Its name may use lower case, other separators and a profile prefix.
    */
   static boolean hasMasterKeys(String variable) {
     return variable
@@ -48,10 +46,11 @@ final class LineProgram {
   }
 
   /**
-   * Runs it, and waits for its end.
+   * Runs the program and returns its output line.
    *
-   * @throws TimeoutException if it has not ended in time
-   * @throws IOException saying what else was wrong, with what it has complained of
+   * @throws TimeoutException if it does not exit in time
+   * @throws IOException for any other failure; a non-zero exit code is reported with the program's
+   *     stderr
    */
   String answer(List<String> arguments, String line) throws IOException, TimeoutException {
     List<String> all = new ArrayList<>(command);
@@ -74,7 +73,7 @@ final class LineProgram {
     try (OutputStream input = process.getOutputStream()) {
       input.write((line + '\n').getBytes(StandardCharsets.US_ASCII));
     } catch (IOException unread) {
-      // It has ended before: its exit code says more.
+      // The program has already exited, and its exit code is the better error.
     }
   }
 
@@ -84,7 +83,7 @@ final class LineProgram {
     ByteArrayOutputStream complaint = new ByteArrayOutputStream();
     long begun = System.nanoTime();
     boolean ended;
-    do { // never waits for a stream: a child that is left behind may keep it open
+    do { // Polls instead of blocking on a stream, which an orphaned child process may keep open.
       ended = process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
       read(process.getInputStream(), answer, LINE_BYTES_MAX + 1);
       read(process.getErrorStream(), complaint, COMPLAINT_BYTES_MAX);
@@ -106,14 +105,14 @@ final class LineProgram {
     return line;
   }
 
-  /** Reads what is there, and keeps some of it. */
+  /** Drains the available bytes and retains them up to a limit. */
   private static void read(InputStream from, ByteArrayOutputStream kept, int bytesMax)
       throws IOException {
     byte[] some = from.readNBytes(from.available());
     kept.write(some, 0, Math.min(some.length, bytesMax - kept.size()));
   }
 
-  /** With all that it has started, which may be what hangs. */
+  /** Kills the process and its descendants, any of which may be the one that hangs. */
   private static void kill(Process process) {
     List<ProcessHandle> started = process.descendants().toList();
     process.destroyForcibly();

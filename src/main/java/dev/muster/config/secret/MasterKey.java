@@ -2,10 +2,10 @@ package dev.muster.config.secret;
 
 import org.jspecify.annotations.Nullable;
 
-/** One master key, wherever it is kept. */
+/** One master key, held in memory or by an external key service. */
 interface MasterKey {
   byte[] wrap(byte[] dataKey, byte[] context);
 
-  /** The data key; absent if another key has wrapped it, or in another context. */
+  /** Returns the data key, or null if it was wrapped with another key or context. */
   byte @Nullable [] unwrap(byte[] wrapped, byte[] context);
 }

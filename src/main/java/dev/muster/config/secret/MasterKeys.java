@@ -3,30 +3,33 @@ package dev.muster.config.secret;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys that wrap data keys, kept outside of the cluster: in a file of each node, or by a
- * service that never gives them away. They are asked seldom, once for each data key and process,
- * and may take their time: never on an event loop, nor on Raft's thread.
+ * The keys that wrap data keys. They are stored outside the cluster, in each node's configuration
+ * or in a key management service. Calls are rare, about once per data key and process, but may
+ * block: never make them on an event loop or the Raft thread.
  */
 public interface MasterKeys {
-  /** No key at all: of a cluster that keeps no secrets. */
+  /** The empty key ring of a cluster without secrets. */
   KeyRing NONE = new KeyRing(() -> "", null);
 
-  /** The id of the key that wraps from now on, which is no secret; absent if there is none. */
+  /**
+   * Returns the id of the key that wraps new data keys, or null if there is none. Ids are not
+   * secret.
+   */
   @Nullable String current();
 
   /**
-   * Wraps a data key.
+   * Wraps a data key with the master key of the given id.
    *
-   * @param id of the master key
-   * @param context has to be the same when it is unwrapped
-   * @throws SecretException if there is no such key
+   * @param context associated data, which must be the same when unwrapping
+   * @throws SecretException if the master key is unavailable
    */
   byte[] wrap(String id, byte[] dataKey, byte[] context);
 
   /**
-   * The data key that was wrapped.
+   * Unwraps a data key.
    *
-   * @throws SecretException if there is no such master key, or another key or context was used
+   * @throws SecretException if the master key is unavailable, or the data key was wrapped with
+   *     another key or context
    */
   byte[] unwrap(String id, byte[] wrapped, byte[] context);
 }

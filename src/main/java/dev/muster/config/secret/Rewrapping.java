@@ -22,18 +22,18 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has all data keys wrapped by the master key that wraps now, so that the older ones can be taken
- * away. What they have sealed stays as it is, and is read all the while.
+ * The leader task for master key rotation. It rewraps all data keys with the current master key, so
+ * that older master keys can be retired. Secrets are not re-encrypted and stay readable throughout.
  */
 public final class Rewrapping implements LeaderTask {
   private static final Logger LOG = Logger.getLogger("muster");
 
   static final long PAUSE_MILLIS = 5_000;
 
-  /** Data keys that are tried in one pass. */
+  /** The maximum number of data keys per pass. */
   static final int AT_ONCE_MAX = 100;
 
-  /** None is begun after it, so that a pass ends also if each takes long. */
+  /** No rewrap starts after this time, which bounds a pass even if the key service is slow. */
   private static final long PASS_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
 
   private final ReplicatedStore store;
@@ -45,16 +45,14 @@ public final class Rewrapping implements LeaderTask {
   private long nextPassMillis;
   private CompletableFuture<?> pass = CompletableFuture.completedFuture(null);
 
-  /** What was logged last: each finding once. */
+  /** The last status that was logged, to avoid repeating it. */
   private volatile @Nullable String told;
 
   public Rewrapping(ReplicatedStore store, MasterKeys masters) {
     this(store, masters, Infrastructure.getDefaultWorkerPool());
   }
 
-  /**
-   * @param workers run what may block
-   */
+  /** Creates the task with an executor for blocking calls. */
   Rewrapping(ReplicatedStore store, MasterKeys masters, Executor workers) {
     this.store = store;
     this.masters = masters;
@@ -104,7 +102,7 @@ public final class Rewrapping implements LeaderTask {
                 + "'; no other master key is needed");
         return;
       }
-      Collections.shuffle(left); // those that fail do not keep the others from their turn
+      Collections.shuffle(left); // Keys that keep failing must not starve the others.
       long begun = System.nanoTime();
       List<CompletableFuture<?>> underWay = new ArrayList<>();
       Set<String> lacking = new TreeSet<>();
@@ -114,7 +112,7 @@ public final class Rewrapping implements LeaderTask {
         }
         try {
           underWay.add(rewrap(key.getKey(), key.getValue(), master, fence));
-        } catch (SecretException missing) { // which is no reason to leave the others
+        } catch (SecretException missing) { // Continues with the other keys.
           lacking.add(missing.getMessage());
         }
       }
@@ -122,9 +120,9 @@ public final class Rewrapping implements LeaderTask {
       if (underWay.isEmpty()) {
         tell("cannot rewrap data keys: " + String.join(" ", lacking));
       } else {
-        told = null; // another node may make one by the former key still: it is told again
+        told = null; // Logs completion again later, because another node may still create a key with the old master key.
       }
-    } catch (RuntimeException failed) { // such as of a service that keeps the master key
+    } catch (RuntimeException failed) { // For example, the key service is unreachable.
       LOG.errorf(failed, "Secrets: failed to rewrap data keys; retrying");
     }
   }
@@ -146,7 +144,7 @@ public final class Rewrapping implements LeaderTask {
     List<Guard> guards = List.of(fence, new Guard.Modified(path, key.stat().modifiedRevision()));
     return store
         .submit(new Command.Transact(guards, List.of(keys.rewrapped(path, key, master))))
-        .handle((reply, failed) -> null); // what was not done is found again
+        .handle((reply, failed) -> null); // A failed write is retried in the next pass.
   }
 
   private void tell(String what) {

@@ -10,16 +10,18 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Seals contents before they are written, and opens them. What is kept is a byte for the format,
- * the number of the data key, and the content with its length in front, filled up so that its
- * length does not tell what it is, encrypted for its item alone. So the log, snapshots, backups and
- * whoever reads nodes have nothing but that.
+ * Encrypts and decrypts secret items, so that the log, snapshots, backups and the tree hold only
+ * ciphertext.
+ *
+ * <p>The stored form is a format byte, the data key's number and the AES-GCM ciphertext. The
+ * plaintext is the content's length, the content, and padding that hides the exact length. The
+ * ciphertext is bound to its item.
  */
 public final class Secrets {
-  /** Of a content that is secret. */
+  /** The maximum size of a secret's content. */
   public static final int BYTES_MAX = 256 << 10;
 
-  /** Lengths are rounded up to a multiple of this. */
+  /** The plaintext is padded to a multiple of this. */
   private static final int FILLED_TO_BYTES = 256;
 
   private static final byte FORMAT = 1;
@@ -32,11 +34,11 @@ public final class Secrets {
   }
 
   /**
-   * Seals the content of an item.
+   * Encrypts an item's content.
    *
-   * @param guards gets what must be so when it is written
-   * @param changes gets what must be written with it
-   * @throws SecretException if this node has no key
+   * @param guards receives the guards that the write must include
+   * @param changes receives the changes that the write must include, such as creating a data key
+   * @throws SecretException if the master key is unavailable
    */
   public Bytes seal(
       State state,
@@ -62,9 +64,9 @@ public final class Secrets {
   }
 
   /**
-   * That what is sealed can be opened where it is written again as it is.
+   * Returns a guard that an existing ciphertext is still decryptable when it is written again.
    *
-   * @throws SecretException if it cannot: its key is gone
+   * @throws SecretException if its data key no longer exists
    */
   public Guard openable(State state, String namespace, String item, Bytes sealed) {
     int number = sealed.length() < HEAD_BYTES ? 0 : ByteBuffer.wrap(sealed.array()).getInt(1);
@@ -76,10 +78,10 @@ public final class Secrets {
   }
 
   /**
-   * The content that was sealed for an item. Whoever calls this has seen to it that the one who
-   * asks may know it.
+   * Decrypts an item's content. The caller must have checked the reveal permission.
    *
-   * @throws SecretException if this node has no key, or this was not sealed for that item
+   * @throws SecretException if the master key is unavailable, or the ciphertext is corrupt or
+   *     belongs to another item
    */
   public Bytes open(State state, String namespace, String item, Bytes sealed) {
     if (sealed.length() < HEAD_BYTES || sealed.array()[0] != FORMAT) {
@@ -100,7 +102,10 @@ public final class Secrets {
     return Bytes.copyOf(content, Integer.BYTES, ByteBuffer.wrap(content).getInt());
   }
 
-  /** None can be put in the place of another. */
+  /**
+   * Returns the associated data that binds a ciphertext to its item, so that secrets cannot be
+   * swapped.
+   */
   private static byte[] context(String namespace, String item, int key) {
     return Bytes.utf8("secret " + key + ' ' + namespace + '/' + item).array();
   }

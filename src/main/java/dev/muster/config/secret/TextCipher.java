@@ -147,7 +147,7 @@ public final class TextCipher {
     }
   }
 
-  /** Decrypts the text after the {@link #MARKER}. Returns empty if no key fits. */
+  /** Decrypts the text after the {@link #MARKER}. Returns empty if no key can decrypt it. */
   public Optional<String> decrypt(String text) {
     Selected selected = Selected.parse(text);
     try {

@@ -1,6 +1,6 @@
 /**
- * How secrets are kept: sealed by a data key of their namespace, which a master key wraps that the
- * cluster never sees.
+ * Envelope encryption of secrets. A namespace's data key encrypts its secrets, and a master key
+ * that is stored outside the cluster wraps the data key.
  */
 @NullMarked
 package dev.muster.config.secret;

@@ -5,13 +5,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What Apollo's portal exports: files {@code {appId}+{cluster}+{namespace}}, with the extension
- * {@code .properties} where the namespace names no format of its own, in {@code
- * {owner}/{appId}/{env}/} or, of one application, in {@code {appId}/{env}/}; and files of metadata,
- * of which only the definitions of public namespaces are imported. The item is {@code
- * {appId}/{namespace}}, or {@code {appId}/{cluster}/{namespace}} for another cluster than {@code
- * default}: so Apollo's namespace {@code application} is the application's own configuration here,
- * too.
+ * Reads an export of Apollo's portal. Files are named {@code {appId}+{cluster}+{namespace}}, with
+ * the extension {@code .properties} if the namespace has no format of its own. They are in {@code
+ * {owner}/{appId}/{env}/}, or in {@code {appId}/{env}/} for a single application. Of the metadata
+ * files, only the definitions of public namespaces are imported.
+ *
+ * <p>The item is {@code {appId}/{namespace}}, or {@code {appId}/{cluster}/{namespace}} outside the
+ * cluster {@code default}. Apollo's namespace {@code application} therefore becomes the
+ * application's own layer.
  */
 final class ApolloArchive {
   private static final String METADATA = ".metadata";
@@ -20,7 +21,10 @@ final class ApolloArchive {
 
   private ApolloArchive() {}
 
-  /** The export of a single application has no metadata files, only namespaces. */
+  /**
+   * Detects an Apollo export. That of a single application has only namespaces and no metadata
+   * files.
+   */
   static boolean matches(Archive archive) {
     return archive.files().entrySet().stream()
         .anyMatch(file -> isMetadata(file.getKey()) || isNamespace(file.getKey(), file.getValue()));
@@ -89,7 +93,7 @@ final class ApolloArchive {
     return bundle.build(environment.isEmpty() ? "Apollo" : "Apollo, " + environment);
   }
 
-  /** Which environment a file is of; empty if its path does not tell. */
+  /** Returns the environment in a file's path, or an empty string. */
   private static String environment(String path) {
     String[] segments = path.split("/", -1);
     return segments.length == 3 || segments.length == 4 ? segments[segments.length - 2] : "";

@@ -9,16 +9,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a file of Apollo's: a JSON array of items with {@code key}, {@code value}, {@code
- * comment} and {@code lineNum}, whatever the format of its namespace. Of properties there is an
- * item for each, and one without a key for every other line; of another format there is one item,
- * whose key is {@code content} and whose value is the text. Older portals wrote the text itself.
+ * Converts an Apollo namespace file to its text. In every format, the file is a JSON array of items
+ * with {@code key}, {@code value}, {@code comment} and {@code lineNum}. A properties namespace has
+ * one item per property and an item without a key for every other line. Other formats have a single
+ * item with the key {@code content}. Older portals exported the text itself.
  */
 final class ApolloItems {
   private static final String PROPERTIES = ".properties";
   private static final String CONTENT = "content";
 
-  /** One of Apollo's items; what is absent is empty. */
+  /** An Apollo item. Missing fields are empty. */
   private static final class Item {
     private String key = "";
     private String value = "";
@@ -49,9 +49,9 @@ final class ApolloItems {
   private ApolloItems() {}
 
   /**
-   * The text of a namespace.
+   * Returns the text of a namespace.
    *
-   * @throws TransferException if it begins as items do and goes on otherwise
+   * @throws TransferException if a properties file starts like an item array but is malformed
    */
   static byte[] text(String file, byte[] content) {
     if (!beginsAsItems(content)) {
@@ -64,7 +64,7 @@ final class ApolloItems {
     try {
       items = items(file, content);
     } catch (TransferException noItems) {
-      return content; // a JSON or YAML text that begins alike
+      return content; // This is a JSON or YAML text that only starts like an item array.
     }
     return items.size() == 1 && items.get(0).key.equals(CONTENT)
         ? items.get(0).value.getBytes(StandardCharsets.UTF_8)
@@ -131,7 +131,7 @@ final class ApolloItems {
     return out.toString();
   }
 
-  /** What Apollo's editor shows beside a property has no mark of its own. */
+  /** Adds a comment marker, which Apollo omits from the comment of a property. */
   private static String comment(String line) {
     return line.isBlank() || line.startsWith("#") || line.startsWith("!") ? line : "# " + line;
   }

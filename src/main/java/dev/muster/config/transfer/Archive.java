@@ -8,12 +8,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A zip archive, unpacked in memory within {@link TransferLimits}; its files are never written
- * anywhere, so that no name in it can lead out of anything.
+ * A zip archive, unpacked in memory within {@link TransferLimits}. Nothing is written to disk, so
+ * file names cannot cause path traversal.
  *
- * @param files by their paths, with slashes, in the order of the archive; no folders
- * @param links the paths of symbolic links, which are no files
- * @param comment of the archive; empty for none
+ * @param files content by slash-separated path, in archive order, without directories
+ * @param links the paths of symbolic links, which are not imported
+ * @param comment the archive's comment; may be empty
  */
 record Archive(Map<String, byte[]> files, List<String> links, String comment) {
   private static final Pattern COMMIT = Pattern.compile("[0-9a-f]{40}|[0-9a-f]{64}");
@@ -25,12 +25,12 @@ record Archive(Map<String, byte[]> files, List<String> links, String comment) {
     return ZipReader.read(bytes);
   }
 
-  /** The commit that {@code git archive} made it from. */
+  /** Returns the commit id that {@code git archive} stores in the comment. */
   Optional<String> commit() {
     return COMMIT.matcher(comment).matches() ? Optional.of(comment) : Optional.empty();
   }
 
-  /** Returns whether an operating system added this file on its own. */
+  /** Returns whether this is a metadata file that an operating system adds. */
   static boolean isSystemFile(String path) {
     return SYSTEM_FILE.matcher(path).find();
   }

@@ -18,13 +18,13 @@ import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Items without a namespace.
+ * A set of items to import or export, independent of any namespace.
  *
- * @param items by name; their names and contents are not checked
- * @param skipped files that are no items, and why
- * @param warnings what the user should review; these do not prevent an import
+ * @param items by name; their names and contents are not yet validated
+ * @param skipped files that are not imported
+ * @param warnings notes for the user to review; these do not prevent an import
  * @param problems entries that could not be read; any of these prevents an import
- * @param origin where they come from, for people; empty if unknown
+ * @param origin a description of the source, or empty if it is unknown
  */
 public record Bundle(
     SortedMap<String, Item> items,
@@ -32,17 +32,13 @@ public record Bundle(
     List<String> warnings,
     List<TransferException.Problem> problems,
     String origin) {
-  /**
-   * An item.
-   *
-   * @param metadata all that the item is to have
-   */
+  /** An item with its complete metadata. */
   public record Item(String name, Content content, ItemMetadata metadata) {}
 
-  /** A file that is not taken over. */
+  /** A file that is not imported, and the reason. The names are part of the REST API. */
   public record Skipped(String file, String why) {}
 
-  /** The items of a namespace whose names begin with a prefix; secrets stay where they are. */
+  /** Collects the items of a namespace that have a prefix. Secrets are skipped. */
   public static Bundle of(State state, String namespace, String prefix) {
     SortedMap<String, Item> items = new TreeMap<>();
     List<Skipped> secrets = new ArrayList<>();
@@ -59,7 +55,7 @@ public record Bundle(
     return new Bundle(items, List.copyOf(secrets), List.of(), List.of(), "namespace " + namespace);
   }
 
-  /** The same items in a folder; {@code ""} for none. */
+  /** Returns the same items inside a folder, or unchanged if the folder is empty. */
   public Bundle under(String folder) {
     if (folder.isEmpty()) {
       return this;
@@ -94,7 +90,7 @@ public record Bundle(
     return new Bundle(changed, skipped, warnings, problems, origin);
   }
 
-  /** Collects items; the second one of a name is a problem, and so is what the caller adds. */
+  /** Collects the items of an archive. A duplicate name is recorded as a problem. */
   static final class Builder {
     private final SortedMap<String, Item> items = new TreeMap<>();
     private final Map<String, String> files = new TreeMap<>();

@@ -3,20 +3,20 @@ package dev.muster.config.transfer;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What an archive may be. */
+/** The supported import formats. */
 public enum BundleFormat {
-  /** {@link MusterArchive}. */
+  /** Muster's own export; see {@link MusterArchive}. */
   MUSTER,
-  /** Plain files; also what {@code git archive --format=zip} makes of a commit. */
+  /** A zip of plain files, such as the output of {@code git archive --format=zip}. */
   DIRECTORY,
-  /** What Nacos' console exports, of 2.x and of 1.x. */
+  /** An export of the Nacos 1.x or 2.x console. */
   NACOS,
   /** The JSON of {@code consul kv export}. */
   CONSUL,
-  /** What Apollo's portal exports. */
+  /** An export of Apollo's portal. */
   APOLLO;
 
-  /** As it is named in requests. */
+  /** Returns the name used in requests. */
   public String text() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -5,13 +5,14 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JSON of {@code consul kv export}: an array of objects with {@code key}, {@code flags} and the
- * base64 {@code value}. Keys that end with a slash are folders of Consul's UI.
+ * Reads the JSON of {@code consul kv export}: an array of objects with {@code key}, {@code flags}
+ * and a base64 {@code value}. Keys that end with a slash are folders in Consul's UI and are
+ * skipped.
  */
 final class ConsulExport {
   private ConsulExport() {}
 
-  /** A key and its value, as far as there are any. */
+  /** An exported entry. Missing fields are empty. */
   private static final class Pair {
     private String key = "";
     private String value = "";
@@ -26,7 +27,7 @@ final class ConsulExport {
                 key = text == null ? "" : text;
               } else if (name.equals("value")) {
                 value = text == null ? "" : text;
-                isText = text != null || member.isNull(); // null is an empty value
+                isText = text != null || member.isNull(); // Consul exports an empty value as null.
               }
             });
       }

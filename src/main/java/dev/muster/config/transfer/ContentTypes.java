@@ -6,11 +6,14 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** Content types of files that come without one. */
+/** Infers the content type of an imported file. */
 public final class ContentTypes {
   private ContentTypes() {}
 
-  /** As the name says; else text if it is UTF-8 without zeros. */
+  /**
+   * Infers the type from the name. Otherwise, valid UTF-8 without NUL bytes is text and the rest is
+   * binary.
+   */
   public static String of(String name, byte[] content) {
     return Content.inferType(name).orElseGet(() -> ofContent(content).contentType());
   }

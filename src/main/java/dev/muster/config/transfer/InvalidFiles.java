@@ -14,7 +14,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a bundle importable although some files are invalid, as in most real repositories. */
+/**
+ * Implements {@code invalid=keep}, which imports a bundle despite invalid files. Most real
+ * repositories have some.
+ */
 public final class InvalidFiles {
   static final String KEEP_HINT = " Use invalid=keep to store the file as it is.";
   static final String SKIP_HINT = " Use invalid=keep to skip the file.";
@@ -35,8 +38,9 @@ public final class InvalidFiles {
   }
 
   /**
-   * Makes the files that do not parse opaque, and skips those that cannot be stored. An invalid
-   * file that would replace a valid item is a problem, because it is most likely a faulty edit.
+   * Stores files that do not parse as opaque items, and skips those that cannot be stored. An
+   * invalid file that would replace a valid item is still an error, because it is most likely a
+   * faulty edit.
    */
   public static Bundle keep(State state, String namespace, Bundle bundle) {
     InvalidFiles files = new InvalidFiles(state, namespace, bundle);

@@ -10,8 +10,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JSON, read value by value: nothing is built of what nobody asked for, so that a short text with
- * millions of values costs no more than a long one with few. A name may stand once in an object.
+ * A streaming JSON reader. It builds no tree, so a text with millions of small values needs no more
+ * memory than one with a few large ones. Duplicate names are rejected.
  */
 final class JsonStream {
   private static final JsonFactory JSON =
@@ -24,13 +24,13 @@ final class JsonStream {
                   .build())
           .build();
 
-  /** Reads one value of a text; whatever it leaves of it is skipped. */
+  /** Reads one value. Any part that it does not consume is skipped. */
   @FunctionalInterface
   interface Reader {
     void read(JsonStream json) throws IOException;
   }
 
-  /** Reads one member of an object; whatever it leaves of its value is skipped. */
+  /** Reads one member of an object. Any part of the value that it does not consume is skipped. */
   @FunctionalInterface
   interface MemberReader {
     void read(String name, JsonStream json) throws IOException;
@@ -43,10 +43,10 @@ final class JsonStream {
   }
 
   /**
-   * Reads a text.
+   * Parses a text and passes its root value to a reader.
    *
-   * @param file that it is from; empty for none
-   * @throws TransferException naming the file, if it is not one value of JSON
+   * @param file the file name for error messages; may be empty
+   * @throws TransferException if the text is not a single JSON value
    */
   static void read(String file, byte[] text, Reader root) {
     try (JsonParser parser = JSON.createParser(text)) {
@@ -73,7 +73,7 @@ final class JsonStream {
     return parser.hasToken(JsonToken.START_OBJECT);
   }
 
-  /** The value, if it is a text; absent otherwise. */
+  /** Returns the current string value, or null for any other type. */
   @Nullable String text() throws IOException {
     return parser.hasToken(JsonToken.VALUE_STRING) ? parser.getText() : null;
   }
@@ -86,7 +86,7 @@ final class JsonStream {
     return parser.hasToken(JsonToken.VALUE_NULL);
   }
 
-  /** The value, if it is a whole number that fits; {@code otherwise} if not. */
+  /** Returns the current value if it is an integer that fits a long, otherwise the default. */
   long number(long otherwise) throws IOException {
     return parser.hasToken(JsonToken.VALUE_NUMBER_INT)
             && parser.getNumberType() != JsonParser.NumberType.BIG_INTEGER
@@ -94,7 +94,7 @@ final class JsonStream {
         : otherwise;
   }
 
-  /** The elements of an array, which this must be, one after the other. */
+  /** Visits each element of the current value, which must be an array. */
   void elements(Reader element) throws IOException {
     while (parser.nextToken() != JsonToken.END_ARRAY) {
       element.read(this);
@@ -102,7 +102,7 @@ final class JsonStream {
     }
   }
 
-  /** The members of an object, which this must be, one after the other. */
+  /** Visits each member of the current value, which must be an object. */
   void members(MemberReader member) throws IOException {
     while (parser.nextToken() != JsonToken.END_OBJECT) {
       String name = parser.currentName();

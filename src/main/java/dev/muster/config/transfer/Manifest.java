@@ -21,19 +21,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What an archive of ours says about its files.
+ * The {@code muster.json} of an export, which describes its files.
  *
- * @param muster the version of the archive's form
- * @param namespace that it was exported from
- * @param revision of the state that it shows
+ * @param muster the archive format's version
+ * @param namespace the exported namespace
+ * @param revision the revision of the exported state
  */
 record Manifest(int muster, String namespace, long revision, List<Item> items) {
   static final int VERSION = 1;
 
   /**
-   * An item and the file of its content.
+   * An item and the file that holds its content.
    *
-   * @param sha256 of the content, for people
+   * @param sha256 the content's checksum, which is informational and not verified
    */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   record Item(
@@ -73,7 +73,6 @@ record Manifest(int muster, String namespace, long revision, List<Item> items) {
     }
   }
 
-  // ---- reading
 
   static Manifest read(String file, byte[] json) {
     if (json.length > TransferLimits.MANIFEST_BYTES_MAX) {
@@ -90,7 +89,10 @@ record Manifest(int muster, String namespace, long revision, List<Item> items) {
     return reader.manifest();
   }
 
-  /** Takes the members as they come; the version comes first in what Muster has written. */
+  /**
+   * Reads the fields in file order. Muster writes the version first, so a newer version is reported
+   * before its unknown fields.
+   */
   private static final class Reader {
     private final String file;
     private final List<Item> items = new ArrayList<>();

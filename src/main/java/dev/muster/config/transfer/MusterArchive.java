@@ -15,24 +15,24 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * An archive of our own: the contents as plain files under {@code items/}, and {@code muster.json}
- * with what files cannot say. The same items of the same namespace, at the same revision, make the
- * same bytes.
+ * Reads and writes Muster's export format: contents as plain files under {@code items/}, and
+ * metadata in {@code muster.json}. The same items, namespace and revision always produce the same
+ * bytes.
  */
 public final class MusterArchive {
   static final String MANIFEST = "muster.json";
 
   private static final String FOLDER = "items/";
 
-  /** Zip knows times of some zone only, and nobody needs one here. */
+  /** A fixed timestamp keeps exports reproducible. Zip timestamps have no time zone. */
   private static final LocalDateTime TIME = LocalDateTime.of(1980, 1, 1, 0, 0);
 
   private MusterArchive() {}
 
   /**
-   * Packs a bundle.
+   * Writes a bundle as a zip archive.
    *
-   * @throws TransferException if it is larger than what could be read again
+   * @throws TransferException if the result would exceed the import limits
    */
   public static byte[] write(Bundle bundle, String namespace, long revision) {
     demandReadable(bundle);
@@ -65,7 +65,7 @@ public final class MusterArchive {
   private static void demandReadable(Bundle bundle) {
     long bytes = 0;
     for (Bundle.Item item : bundle.items().values()) {
-      bytes += item.content().data().length() + item.name().length() + 512L; // 512: in the manifest
+      bytes += item.content().data().length() + item.name().length() + 512L; // Allows 512 bytes for the manifest entry.
     }
     if (bytes > TransferLimits.CONTENTS_BYTES_MAX
         || bundle.items().size() >= TransferLimits.FILES_MAX) {
@@ -82,7 +82,7 @@ public final class MusterArchive {
                 TransferLimits.ARCHIVE_BYTES_MAX));
   }
 
-  /** Where the contents are: by their names, as far as a file system can have them all. */
+  /** Returns a unique file name for each item, as close to its name as file systems allow. */
   private static List<String> files(Bundle bundle) {
     Set<String> folders = new HashSet<>();
     for (String name : bundle.items().keySet()) {
@@ -95,14 +95,14 @@ public final class MusterArchive {
     for (String name : bundle.items().keySet()) {
       String file = FOLDER + plain(name);
       while (!taken.add(file)) {
-        file += '~'; // a folder has the name, or another item but for a character
+        file += '~'; // The name collides with a folder or with another sanitized name.
       }
       files.add(file);
     }
     return files;
   }
 
-  /** Without the characters that a file of some system may not have. */
+  /** Replaces the characters that some file systems forbid. */
   private static String plain(String name) {
     return name.replaceAll("[\\\\:*?\"<>|]", "_");
   }
@@ -129,7 +129,7 @@ public final class MusterArchive {
       if (content == null) {
         bundle.refuse(item.file(), "Missing file for item '" + item.name() + "'.");
       } else {
-        // The checksum is not compared: a file that was edited on the way is meant to be imported.
+        // The checksum is not verified, so that users can edit files before importing them.
         bundle.add(
             item.file(),
             new Bundle.Item(

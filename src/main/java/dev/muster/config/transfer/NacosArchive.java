@@ -8,9 +8,9 @@ import java.util.SortedMap;
 import java.util.regex.Pattern;
 
 /**
- * What Nacos' console exports: a file {@code {group}/{dataId}} for each configuration, and what is
- * known about them ({@link NacosMetadata}). Configurations of the group {@code DEFAULT_GROUP} get
- * their data id as name, others {@code {group}/{dataId}}.
+ * Reads an export of the Nacos console: a file {@code {group}/{dataId}} for each configuration,
+ * plus {@link NacosMetadata}. The item name is the data ID in {@code DEFAULT_GROUP}, and {@code
+ * {group}/{dataId}} in other groups.
  */
 final class NacosArchive {
   private static final String DEFAULT_GROUP = NacosItems.DEFAULT_GROUP + "/";

@@ -41,8 +41,9 @@ public final class NacosItems {
   }
 
   /**
-   * Returns the media type of a Nacos type. For an unknown type, the name and content decide. So
-   * they do for {@code text}, which clients send by default, but then the content need not parse.
+   * Returns the media type for a Nacos type. An unknown type is inferred from the name and content.
+   * So is {@code text}, which clients send by default, except that content that does not parse
+   * becomes opaque.
    */
   public static String contentType(String type, String name, byte[] content) {
     if (type.equals("text")) {

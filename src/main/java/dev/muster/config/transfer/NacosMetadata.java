@@ -17,17 +17,16 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * What Nacos says about the configurations that it exports, by their files. Its YAML is read event
- * by event: it grows with the export, so that neither the limits of an item's content fit, nor
- * should all of it be built.
+ * The metadata in a Nacos export, by file. The YAML is streamed, because it grows with the export:
+ * it may exceed the limits of an item, and is too large to build as a tree.
  */
 final class NacosMetadata {
-  /** Of Nacos 2: {@code metadata: [{dataId, group, type, appName, desc}]}. */
+  /** The file of Nacos 2: {@code metadata: [{dataId, group, type, appName, desc}]}. */
   static final String FILE = ".metadata.yml";
 
   /**
-   * Of Nacos 1: a line {@code group.dataId.app=name} for each configuration with an application,
-   * its id's last dot written as {@code ~}.
+   * The file of Nacos 1. It has a line {@code group.dataId.app=name} for each configuration with an
+   * application, where the data ID's last dot is written as {@code ~}.
    */
   static final String FILE_OLD = ".meta.yml";
 
@@ -36,7 +35,7 @@ final class NacosMetadata {
   private static final LoadSettings SETTINGS =
       LoadSettings.builder().setCodePointLimit(TransferLimits.MANIFEST_BYTES_MAX).build();
 
-  /** What is known of a configuration; empty what is not. */
+  /** The metadata of one configuration. Unknown fields are empty. */
   record About(String type, String description, String application) {
     static final About NOTHING = new About("", "", "");
   }
@@ -44,7 +43,7 @@ final class NacosMetadata {
   private final Map<String, About> about = new HashMap<>();
   private final Map<String, String> oldApplications = new HashMap<>();
 
-  /** Of an archive; without its files nothing is known. */
+  /** Reads an archive's metadata files, which are optional. */
   static NacosMetadata read(Archive archive) {
     NacosMetadata metadata = new NacosMetadata();
     byte[] yaml = archive.files().get(FILE);
@@ -58,7 +57,7 @@ final class NacosMetadata {
     return metadata;
   }
 
-  /** What is known of the configuration of a file {@code group/dataId}. */
+  /** Returns the metadata for the file {@code group/dataId}. */
   About of(String file) {
     About known = about.get(file);
     if (known != null) {
@@ -86,7 +85,6 @@ final class NacosMetadata {
     return new String(content, StandardCharsets.UTF_8);
   }
 
-  // ---- Nacos 1
 
   private void readOld(String text) {
     text.lines()
@@ -103,7 +101,6 @@ final class NacosMetadata {
             });
   }
 
-  // ---- Nacos 2
 
   private void readYaml(String text) {
     try {
@@ -168,13 +165,13 @@ final class NacosMetadata {
     }
   }
 
-  /** The value of a key, of which nothing is left to be read. */
+  /** Skips the rest of a key and returns the first event of its value. */
   private static Event valueAfter(Event key, Iterator<Event> events) {
     skip(key, events);
     return events.next();
   }
 
-  /** What a scalar says; empty for null, and for what is no scalar. */
+  /** Returns a scalar's text, or an empty string for null and for collections. */
   private static String text(Event event) {
     if (!(event instanceof ScalarEvent scalar)) {
       return "";
@@ -183,7 +180,7 @@ final class NacosMetadata {
     return scalar.isPlain() && (text.equals("null") || text.equals("~")) ? "" : text;
   }
 
-  /** Goes to the end of what begins with an event. */
+  /** Skips to the end of the node that starts with this event. */
   private static void skip(Event begin, Iterator<Event> events) {
     int open = opened(begin);
     while (open > 0) {

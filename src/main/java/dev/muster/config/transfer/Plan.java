@@ -14,21 +14,20 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has to be done to a namespace so that it holds a bundle.
+ * The changes that importing a bundle makes to a namespace.
  *
- * @param revision of the state that it was made from
- * @param steps by name
+ * @param revision the revision of the state that was compared
+ * @param steps sorted by item name
  */
 public record Plan(long revision, List<Step> steps) {
-  /** What happens to items that the bundle lacks. */
+  /** How to treat existing items that the bundle lacks. */
   public enum Mode {
-    /** They stay. */
+    /** Keeps them. */
     MERGE,
-    /** They are deleted, except secrets, which exports omit. */
+    /** Deletes them, except for secrets, which exports omit. */
     MIRROR
   }
 
-  /** What happens to an item. */
   public enum Action {
     CREATE,
     REPLACE,
@@ -37,10 +36,10 @@ public record Plan(long revision, List<Step> steps) {
   }
 
   /**
-   * One item's part.
+   * The change to one item.
    *
-   * @param before the item as it is; absent if it is created
-   * @param after as it shall be; absent if it is deleted
+   * @param before the current item; null if it is created
+   * @param after the new item; null if it is deleted
    */
   public record Step(
       String name, Action action, @Nullable Node before, Bundle.@Nullable Item after) {
@@ -52,10 +51,10 @@ public record Plan(long revision, List<Step> steps) {
   }
 
   /**
-   * Compares.
+   * Compares items with a namespace.
    *
-   * @param prefix of the items of the namespace that the bundle is to replace
-   * @param items with valid names
+   * @param prefix limits the existing items that {@link Mode#MIRROR} deletes
+   * @param items must have valid names
    */
   static Plan of(State state, String namespace, String prefix, List<Bundle.Item> items, Mode mode) {
     SortedMap<String, Node> present = new TreeMap<>();

@@ -4,15 +4,14 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import java.util.List;
 
-/** An archive cannot be taken over; nothing of it has been. */
+/** Thrown when an archive cannot be imported or exported. Nothing has been written. */
 public final class TransferException extends MusterException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * What is wrong.
+   * An error in an archive.
    *
-   * @param file in the archive, or the name of an item; empty for the archive as a whole
-   * @param message one sentence
+   * @param file a file in the archive or an item name; empty for the whole archive
    */
   public record Problem(String file, String message) {
     @Override
@@ -32,7 +31,7 @@ public final class TransferException extends MusterException {
     with("problems", this.problems);
   }
 
-  /** Of the archive as a whole. */
+  /** Creates an error about the whole archive. */
   TransferException(String message) {
     this(List.of(new Problem("", message)));
   }

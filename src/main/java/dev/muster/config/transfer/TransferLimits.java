@@ -1,20 +1,23 @@
 package dev.muster.config.transfer;
 
-/** Every limit of this package, in one place. */
+/** Size limits for imports and exports. */
 public final class TransferLimits {
-  /** Of an archive as it is sent. */
+  /** The maximum compressed size of an archive. */
   public static final int ARCHIVE_BYTES_MAX = 32 << 20;
 
-  /** Of its contents together, unpacked: an archive must not be worth a thousand times its size. */
+  /** The maximum total size of the unpacked files, which guards against zip bombs. */
   public static final int CONTENTS_BYTES_MAX = 64 << 20;
 
-  /** Of its files, those that are skipped included. */
+  /** The maximum number of files, including skipped ones. */
   public static final int FILES_MAX = 10_000;
 
-  /** Of {@code muster.json}, and of what Nacos writes beside its configurations. */
+  /** The maximum size of {@code muster.json} and of a Nacos metadata file. */
   public static final int MANIFEST_BYTES_MAX = 8 << 20;
 
-  /** Names, values and brackets of one JSON text: more than all items with all they can have. */
+  /**
+   * The maximum number of tokens in a JSON file. This exceeds what the largest valid manifest
+   * needs.
+   */
   public static final long JSON_TOKENS_MAX = 2_000_000;
 
   private TransferLimits() {}

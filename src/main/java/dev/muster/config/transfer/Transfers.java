@@ -16,15 +16,16 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes bundles over into namespaces. All of a bundle is checked before anything is written. Then
- * each item is published in a transaction of its own, which happens only if the item is as it was
- * when the plan was made; the transactions of a large bundle could not be one. So somebody who
- * writes to the same items meanwhile is never overwritten: that step is refused, and the same
- * request again does what is left.
+ * Imports bundles into namespaces. The whole bundle is validated before anything is written. Each
+ * item is then published in its own transaction, because a large bundle does not fit in one.
+ *
+ * <p>Each transaction requires that the item has not changed since the plan, so a concurrent write
+ * is never overwritten. That step is rejected instead, and repeating the request imports the
+ * remaining items.
  */
 @Singleton
 public class Transfers {
-  /** So many items are on their way at once: they share entries of the log. */
+  /** The number of concurrent writes, which Raft batches into shared log entries. */
   private static final int UNDER_WAY_MAX = 32;
 
   private final Configs configs;
@@ -33,7 +34,7 @@ public class Transfers {
     this.configs = configs;
   }
 
-  /** A step, and what became of it. */
+  /** A step and the result of its write. */
   public record Done(Plan.Step step, Outcome outcome) {}
 
   /**
@@ -105,10 +106,10 @@ public class Transfers {
   }
 
   /**
-   * Does what a plan says, which has been checked.
+   * Applies a validated plan.
    *
-   * @return every step but those that change nothing, with what became of it. Fails as soon as this
-   *     node cannot know what became of one
+   * @return the result of every step that changes an item. The future fails if the result of any
+   *     write is unknown.
    */
   public CompletableFuture<List<Done>> run(String namespace, Plan plan, Publication publication) {
     List<Plan.Step> steps =
@@ -116,7 +117,7 @@ public class Transfers {
     return new Run(namespace, steps, publication).next();
   }
 
-  /** The steps of one plan, some at a time. */
+  /** Applies the steps of one plan in batches. */
   private final class Run {
     private final String namespace;
     private final List<Plan.Step> steps;

@@ -13,14 +13,14 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
 /**
- * Unpacks a zip archive in memory by the central directory at its end, which says all of every
- * entry. The header before an entry, all that a streaming reader has, lacks what the writer of a
- * pipe did not know yet, and an archive that was cut off between two of them looks like a shorter
- * one. ({@link java.util.zip.ZipFile} reads the directory too, but of a file only.)
+ * Unpacks a zip archive in memory, using its central directory. A streaming reader is not enough:
+ * local headers lack sizes if the archive was written to a pipe, and an archive truncated between
+ * two entries looks valid. {@link java.util.zip.ZipFile} reads the directory too, but only from a
+ * file.
  *
- * <p>What an entry says of itself is believed only as far as it turns out to be true: the space for
- * a content is within the limit of all contents together, and entries that name more packed bytes
- * than there are, as only those that share them can, are refused.
+ * <p>Declared sizes are not trusted. Each allocation counts towards the limit on unpacked bytes,
+ * and the compressed sizes may not add up to more than the archive, which rejects overlapping
+ * entries.
  */
 final class ZipReader {
   private static final int END = 0x06054B50;
@@ -42,7 +42,7 @@ final class ZipReader {
   private final List<String> links = new ArrayList<>();
   private final Inflater inflater = new Inflater(true);
 
-  /** Where the central directory begins, and no content can be any more. */
+  /** The offset of the central directory. All file data must lie before it. */
   private int directory;
 
   private long packedLeft;
@@ -59,7 +59,11 @@ final class ZipReader {
         && (bytes[2] == 3 || bytes[2] == 5);
   }
 
-  /** What is in a zip archive; a {@link TransferException} if not all of it can be read. */
+  /**
+   * Unpacks an archive.
+   *
+   * @throws TransferException if any part of it is unreadable
+   */
   static Archive read(byte[] bytes) {
     if (!isZip(bytes)) {
       throw new TransferException("The file is not a zip archive.");
@@ -77,7 +81,7 @@ final class ZipReader {
   private Archive read() {
     int end = end();
     int entries = unsigned16(end + 10);
-    if (entries > TransferLimits.FILES_MAX) { // ZIP64 has 65,535 here
+    if (entries > TransferLimits.FILES_MAX) { // Also rejects ZIP64, which stores 65,535 here.
       throw new TransferException(
           "The archive has more than " + TransferLimits.FILES_MAX + " files.");
     }
@@ -99,7 +103,9 @@ final class ZipReader {
     return new Archive(files, links, comment);
   }
 
-  /** Where the record is that ends the archive; its comment, the last of all, may look like it. */
+  /**
+   * Finds the end-of-central-directory record. The trailing comment may contain the same signature.
+   */
   private int end() {
     int last = zip.limit() - END_BYTES;
     for (int end = last; end >= Math.max(0, last - COMMENT_BYTES_MAX); end--) {
@@ -114,7 +120,7 @@ final class ZipReader {
     return unsigned16(end + 20);
   }
 
-  /** Where the next entry of the directory is. */
+  /** Reads a directory entry and returns the offset of the next one. */
   private int take(int entry) {
     if (zip.getInt(entry) != ENTRY) {
       throw damaged("its directory cannot be read");
@@ -132,7 +138,7 @@ final class ZipReader {
     return entry + ENTRY_BYTES + nameBytes + unsigned16(entry + 30) + unsigned16(entry + 32);
   }
 
-  /** A link's content is where it leads to, on the machine that it comes from. */
+  /** Detects a symbolic link, whose content is only a path on the source machine. */
   private boolean isLink(int entry) {
     int mode = zip.getInt(entry + 38) >>> 16;
     return zip.get(entry + 5) == MADE_BY_UNIX && (mode & UNIX_FILE_TYPE) == UNIX_LINK;
@@ -186,7 +192,7 @@ final class ZipReader {
     return true;
   }
 
-  /** Whether the content is all that was packed. */
+  /** Inflates an entry, and returns whether it has exactly the declared size. */
   private boolean inflate(int start, int packed, byte[] content) {
     inflater.reset();
     inflater.setInput(zip.array(), start, packed);

@@ -1,6 +1,6 @@
 /**
- * Items on their way into a namespace and out of it: archives of our own and of other systems, and
- * what taking one over would change. Pure but for {@link dev.muster.config.transfer.Transfers}.
+ * Plans and applies imports of item bundles. Only {@link dev.muster.config.transfer.Transfers}
+ * writes to the store. The {@code archive} subpackage reads and writes the file formats.
  */
 @NullMarked
 package dev.muster.config.transfer;

@@ -10,9 +10,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Which properties two contents differ in, whatever their formats, comments and order. */
+/** Compares two files property by property, ignoring format, comments and order. */
 public final class SemanticDiff {
-  /** What happened to a key. */
   public enum Kind {
     ADDED,
     REMOVED,
@@ -20,18 +19,18 @@ public final class SemanticDiff {
   }
 
   /**
-   * One key that differs. Exactly one of the two is null if the key was added or removed.
+   * A key that differs.
    *
-   * @param before absent if the key was added
-   * @param after absent if it was removed
+   * @param before null if the key was added
+   * @param after null if the key was removed
    */
   public record KeyChange(
       String key, Kind kind, @Nullable Property before, @Nullable Property after) {}
 
   /**
-   * Removed and changed keys in the order of the old content, then added ones in that of the new. A
-   * key changed if its value or its kind did: {@code "1"} is not {@code 1}. Properties have strings
-   * only: against another format, only values are compared.
+   * Returns removed and changed keys in the old file's order, then added keys in the new file's
+   * order. A change of type counts: {@code "1"} differs from {@code 1}. If either format has only
+   * strings, only the values are compared.
    *
    * <p>Documents are paired by activation condition and then by order, so adding a profile's
    * document does not shift the others. A key is reported once for each document it changed in.

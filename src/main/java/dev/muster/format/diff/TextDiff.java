@@ -9,13 +9,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which lines two texts differ in. Lines end with a line feed; a difference in line endings, or in
- * whether the last line has one, is a difference. After equal lines at both ends are set aside,
- * what is left is told as one block if comparing it would cost more than {@link
- * FormatLimits#DIFF_LINE_PAIRS_MAX}.
+ * Compares two texts line by line. Lines end with a line feed. Different line endings and a missing
+ * final newline count as changes.
+ *
+ * <p>After the common prefix and suffix are removed, the rest is reported as one block if comparing
+ * it would exceed {@link FormatLimits#DIFF_LINE_PAIRS_MAX}.
  */
 public final class TextDiff {
-  /** What a row shows. */
   public enum RowKind {
     EQUAL,
     ADDED,
@@ -24,13 +24,13 @@ public final class TextDiff {
   }
 
   /**
-   * One row of two columns. What a side lacks is null, its line number 0. Texts are without line
-   * endings, so that the two of a changed row may look alike.
+   * A row of a side-by-side diff. A missing side has null text and line number 0. Line endings are
+   * stripped, so both sides of a changed row may look equal.
    */
   public record Row(
       RowKind kind, int oldLine, @Nullable String oldText, int newLine, @Nullable String newText) {}
 
-  /** Lines [oldStart, oldEnd) became lines [newStart, newEnd), counted from 0. */
+  /** Lines [oldStart, oldEnd) were replaced by lines [newStart, newEnd). Indexes are 0-based. */
   private record Block(int oldStart, int oldEnd, int newStart, int newEnd) {}
 
   private final List<String> olds;
@@ -47,12 +47,12 @@ public final class TextDiff {
     return new TextDiff(before, after);
   }
 
-  /** Whether the texts are the same, byte by byte. */
+  /** Returns whether the texts are identical. */
   public boolean isEmpty() {
     return blocks.isEmpty();
   }
 
-  /** Every line of both texts, side by side. */
+  /** Returns every line of both texts, side by side. */
   public List<Row> rows() {
     List<Row> rows = new ArrayList<>();
     int old = 0;
@@ -87,9 +87,9 @@ public final class TextDiff {
   }
 
   /**
-   * The unified form, which {@code patch} reads; empty if the texts are equal.
+   * Returns a unified diff for {@code patch}, or an empty string if the texts are equal.
    *
-   * @param contextLines how many equal lines to show around each change
+   * @param contextLines the number of unchanged lines around each change
    */
   public String unified(String oldName, String newName, int contextLines) {
     if (blocks.isEmpty()) {
@@ -130,7 +130,7 @@ public final class TextDiff {
     lines(out, ' ', olds.subList(old, old + after));
   }
 
-  /** An empty range names the line before it. */
+  /** Appends a hunk range. By convention, an empty range starts at the preceding line. */
   private static void range(StringBuilder out, int from, int to) {
     int count = to - from;
     out.append(count == 0 ? from : from + 1);
@@ -203,7 +203,10 @@ public final class TextDiff {
     return blocks;
   }
 
-  /** This algorithm tells what was removed and what came instead apart: it is one change. */
+  /**
+   * Adds a block, and joins it to an adjacent one: the library reports a replacement as a deletion
+   * and an insertion.
+   */
   private static void add(List<Block> blocks, Block block) {
     int last = blocks.size() - 1;
     if (last >= 0

@@ -12,16 +12,16 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Writes values as JSON, and as YAML in blocks. What is JSON is YAML in flow style too. */
+/** Writes values as JSON or block-style YAML. The JSON output is also valid flow-style YAML. */
 final class Emitter {
-  /** What every reader of YAML takes for text, in blocks and in flows. */
+  /** Matches text that every YAML parser reads as an unquoted string, in block and flow style. */
   private static final Pattern PLAIN =
       Pattern.compile("[A-Za-z/_][\\w/.@+=-]*(?:(?: |:)[\\w/.@+=-]+)*");
 
-  /** Readers of YAML 1.1 take these for booleans. */
+  /** YAML 1.1 parsers read these words as booleans. */
   private static final Set<String> BOOLEANS_OF_OLD = Set.of("y", "n", "yes", "no", "on", "off");
 
-  /** On one line. */
+  /** Writes JSON on a single line. */
   static String json(Value value) {
     if (value instanceof Mapping mapping) {
       return mapping.members().entrySet().stream()
@@ -38,10 +38,10 @@ final class Emitter {
   }
 
   /**
-   * On lines of their own, the first one without its indent.
+   * Writes indented JSON. The first line is not indented.
    *
-   * @param indent of the line where the value begins
-   * @param unit what a level adds to it
+   * @param indent the indentation of the line on which the value starts
+   * @param unit the additional indentation per level
    */
   static String json(Value value, String indent, String unit, String terminator) {
     String inner = terminator + indent + unit;
@@ -62,7 +62,7 @@ final class Emitter {
     return json(value);
   }
 
-  /** Each line indented and terminated. */
+  /** Writes block-style YAML, with every line indented and terminated. */
   static String yaml(Value value, String indent, String terminator) {
     if (value instanceof Mapping mapping && !mapping.members().isEmpty()) {
       StringBuilder out = new StringBuilder();
@@ -93,7 +93,7 @@ final class Emitter {
         : start + " " + yamlScalar(value) + terminator;
   }
 
-  /** A scalar, or what is empty, in block style. */
+  /** Writes a scalar or an empty collection for use in a YAML block. */
   static String yamlScalar(Value value) {
     return value instanceof Scalar scalar && scalar.type() == ScalarType.STRING
         ? yamlText(scalar.text())
@@ -112,7 +112,7 @@ final class Emitter {
     return scalar.type() == ScalarType.NULL ? "null" : scalar.text();
   }
 
-  /** In double quotes, with escapes that JSON and YAML share. */
+  /** Returns a double-quoted string, using only escapes that JSON and YAML share. */
   static String quoted(String text) {
     StringBuilder out = new StringBuilder(text.length() + 2).append('"');
     for (int i = 0; i < text.length(); i++) {
@@ -135,7 +135,7 @@ final class Emitter {
     return out.append('"').toString();
   }
 
-  /** Line separators and what is no character. */
+  /** Matches Unicode line separators, the byte order mark and noncharacters. */
   private static boolean isUnseen(char c) {
     return c == '\u2028' || c == '\u2029' || c == '\uFEFF' || c >= '\uFFFE';
   }

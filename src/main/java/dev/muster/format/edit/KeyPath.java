@@ -12,13 +12,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a dotted key leads in a tree whose names may have dots themselves, by the rules of {@code
- * PropertyView}: of two spellings the later one is meant.
+ * The result of looking up a dotted key in a tree whose names may contain dots. As in {@code
+ * PropertyView}, the later of two spellings wins.
  *
- * @param steps from the root on: names and indexes
- * @param last what the steps lead to
- * @param rest of the key: empty if it was found, else what the deepest mapping or sequence on the
- *     way lacks
+ * @param steps the member names and list indexes that were followed from the root
+ * @param last the deepest value that was reached
+ * @param rest the unmatched suffix of the key; empty if the key was found
  */
 record KeyPath(List<Object> steps, Value last, String rest) {
   static KeyPath resolve(Value root, String key) {
@@ -57,7 +56,7 @@ record KeyPath(List<Object> steps, Value last, String rest) {
     return best;
   }
 
-  /** What is left of a key after one step; null if it does not begin with the step. */
+  /** Returns the rest of the key after a segment, or null if the key does not start with it. */
   private static @Nullable String after(String key, String name) {
     if (!key.startsWith(name) || name.isEmpty()) {
       return null;

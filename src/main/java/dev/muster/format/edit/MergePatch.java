@@ -15,27 +15,26 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * JSON merge patches (RFC 7396) of JSON and YAML. What the patch does not touch stays as it is
- * written: comments, order, quotes. Where that cannot be done soundly (anchors, aliases and merge
- * keys that are touched, a mapping of YAML that loses its last member, a replaced whole), the
- * content is written anew, and {@link Patched#inPlace} says so. A file with several documents is
- * never rewritten.
+ * Applies JSON merge patches (RFC 7396) to JSON and YAML, preserving the comments, order and
+ * quoting of untouched text.
+ *
+ * <p>The file is rewritten if the patch touches an anchor, alias or merge key, empties a YAML
+ * mapping or replaces the root. {@link Patched#inPlace} reports this. A file with several documents
+ * is never rewritten.
  */
 public final class MergePatch {
   /**
-   * A content after its patch.
+   * The text after a patch.
    *
-   * @param text the whole new text
-   * @param inPlace whether everything untouched is as it was; otherwise comments are lost
+   * @param inPlace false if the file was rewritten and its comments were lost
    */
   public record Patched(String text, boolean inPlace) {}
 
   /**
-   * The patched content.
+   * Applies a patch to a document.
    *
-   * @param patch JSON
-   * @throws FormatException if the content is neither JSON nor YAML, if the patch is not
-   *     well-formed, or if the result passes a limit
+   * @throws FormatException if the document is neither JSON nor YAML, the patch is not valid JSON,
+   *     or the result exceeds a limit
    */
   public static Patched apply(Document document, byte[] patch) {
     if (!document.format().isPatchable()) {
@@ -50,7 +49,7 @@ public final class MergePatch {
       return new Patched(document.text(), true);
     }
     Patched patched = written(document, change, expected);
-    Document.parseAll(document.format(), patched.text()); // it may have grown beyond a limit
+    Document.parseAll(document.format(), patched.text()); // Checks the limits again.
     return patched;
   }
 
@@ -61,7 +60,7 @@ public final class MergePatch {
         edit(editor, root, changes, root.span());
         return new Patched(editor.result(expected), true);
       } catch (NotInPlaceException e) {
-        // fall back to rewriting the file
+        // Falls back to rewriting the file.
       }
     }
     if (Document.parseAll(document.format(), document.text()).size() > 1) {

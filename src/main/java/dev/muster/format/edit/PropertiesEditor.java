@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Sets or removes one key of a properties text; everything else stays, byte by byte. */
+/** Sets or removes one key of a properties file and leaves all other bytes unchanged. */
 final class PropertiesEditor {
   static String set(Document document, String key, String value) {
     String text = document.text();
@@ -86,7 +86,7 @@ final class PropertiesEditor {
       backslashes--;
     }
     if ((text.length() - backslashes) % 2 == 1) {
-      end += terminator; // the last line goes on: an empty one ends it
+      end += terminator; // A blank line ends the last line's continuation.
     }
     return text + end + line + terminator;
   }
@@ -105,7 +105,8 @@ final class PropertiesEditor {
   }
 
   /**
-   * @param bySpace whether white space alone is before it: then it must not begin with a separator
+   * Escapes a value. If only whitespace separates it from its key, a leading {@code =} or {@code :}
+   * must be escaped too.
    */
   private static String escaped(String value, boolean bySpace) {
     StringBuilder out = new StringBuilder();
@@ -121,9 +122,9 @@ final class PropertiesEditor {
   }
 
   /**
-   * What a char is written as wherever it stands.
+   * Appends a char with the escapes that keys and values share.
    *
-   * @param ascii whether the text shall be of ASCII
+   * @param ascii whether to also escape non-ASCII chars
    */
   static void escape(StringBuilder out, char c, boolean ascii) {
     switch (c) {

@@ -19,19 +19,21 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes flat properties as a text: the same bytes for the same properties, in the order of keys,
- * and read again, the same keys and values.
+ * Serializes flat properties in key order. The output is deterministic, and parsing it returns the
+ * same keys and values.
  */
 public final class PropertyText {
-  /** What is not read again as another text: not {@code 0x1F}, {@code +1} or {@code True}. */
+  /**
+   * Matches literals that survive a round trip unchanged, unlike {@code 0x1F}, {@code +1} or {@code
+   * True}.
+   */
   private static final Pattern CANONICAL =
       Pattern.compile("true|false|0|-?[1-9]\\d*|-?\\d*\\.\\d+|-?\\d+(?:\\.\\d*)?[eE][+-]?\\d+");
 
   private PropertyText() {}
 
-  // ---- properties
 
-  /** As {@link java.util.Properties} reads it in any charset: what is not ASCII is escaped. */
+  /** Writes a properties file. Non-ASCII chars are escaped, so that it loads in any charset. */
   public static byte[] properties(SortedMap<String, Property> properties) {
     StringBuilder out = new StringBuilder();
     properties.forEach(
@@ -44,7 +46,7 @@ public final class PropertyText {
     return out.toString().getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** A line of a properties text in UTF-8, without its terminator. */
+  /** Formats one line of a UTF-8 properties file, without a terminator. */
   public static String line(String key, String value) {
     return PropertiesEditor.line(key, value);
   }
@@ -60,9 +62,8 @@ public final class PropertyText {
     }
   }
 
-  // ---- JSON
 
-  /** One JSON object of key to text. */
+  /** Writes a flat JSON object with string values. */
   public static byte[] json(SortedMap<String, Property> properties) {
     StringBuilder out = new StringBuilder("{");
     properties.forEach(
@@ -76,9 +77,8 @@ public final class PropertyText {
         .getBytes(StandardCharsets.UTF_8);
   }
 
-  // ---- YAML
 
-  /** Nested as far as the keys allow; a key with a value and keys below it keeps those dotted. */
+  /** Writes nested YAML. If a key has both a value and children, the children keep dotted names. */
   public static byte[] yaml(SortedMap<String, Property> properties) {
     String text = properties.isEmpty() ? "{}\n" : Emitter.yaml(nest(properties), "", "\n");
     return text.getBytes(StandardCharsets.UTF_8);
@@ -102,7 +102,7 @@ public final class PropertyText {
     return root.mapping();
   }
 
-  /** A key of more steps than can be read again is one name. */
+  /** Splits a key, unless the result would exceed the parser's depth limit. */
   private static List<String> steps(String key) {
     List<String> steps = PropertyKey.steps(key);
     return steps.size() > FormatLimits.DEPTH_MAX ? List.of(key) : steps;
@@ -118,7 +118,7 @@ public final class PropertyText {
       return toMapping(members);
     }
 
-    /** Adds what is here to a mapping, by one name or several. */
+    /** Adds this subtree to a mapping, under one name or under several dotted names. */
     private void addTo(Map<String, Value> members, String name) {
       if (value != null) {
         members.put(name, scalar(value));
@@ -132,7 +132,7 @@ public final class PropertyText {
       }
     }
 
-    /** Whether all elements are here, from the first one on, and nothing else. */
+    /** Returns whether the children are exactly the list elements 0 to n-1. */
     private boolean isSequence() {
       for (int i = 0; i < below.size(); i++) {
         Branch element = below.get("[" + i + "]");
@@ -143,7 +143,7 @@ public final class PropertyText {
       return !below.isEmpty() && below.keySet().stream().allMatch(PropertyKey::isIndex);
     }
 
-    /** Whether this is one value: nothing of it must be told by a key of several steps. */
+    /** Returns whether this subtree can be written as one value, without dotted names. */
     private boolean isElement() {
       if (value != null) {
         return below.isEmpty();

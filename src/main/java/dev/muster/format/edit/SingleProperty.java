@@ -23,26 +23,25 @@ import java.util.Optional;
 /** Reads, sets and removes one property by its dotted key; see {@link PropertyView} for keys. */
 public final class SingleProperty {
 
-  /** The property, of any structured format. */
+  /** Looks up a property in a document of any structured format. */
   public static Optional<Property> get(Document document, String key) {
     return Optional.ofNullable(PropertyView.of(document).get(key));
   }
 
   /**
-   * The text with one property set, and everything else as it was: comments, order, blank lines,
-   * line endings, quotes and escapes. Properties, YAML and JSON.
+   * Sets one property in a properties, YAML or JSON file. Comments, order, blank lines, line
+   * endings, quotes and escapes are preserved.
    *
-   * <p>In YAML and JSON, a value that was a string stays one. Another, or a new one, is a number, a
-   * boolean or null if the text is such a literal of JSON, and a string if not.
+   * <p>In YAML and JSON, an existing string stays a string. Any other value becomes a number, a
+   * boolean or null if it is such a JSON literal, and a string otherwise.
    *
-   * <p>A key that is not there is appended: in properties at the end, else as the last member of
-   * the deepest mapping on its way, the rest of its names nested; {@code list[n]} appends to a list
-   * of n elements.
+   * <p>A new key is appended to the document in a properties file. In YAML and JSON it becomes the
+   * last member of the deepest existing mapping on its path, with the remaining segments nested.
+   * {@code list[n]} appends to a list of n elements.
    *
    * @return the whole new text
-   * @throws FormatException if the format has no single properties to set, if there are other keys
-   *     below this one or a value above it, or if it is not written in a way that can be changed
-   *     alone (an alias, an anchor, a merge key)
+   * @throws FormatException if the format is not editable, the key has children, its parent is a
+   *     scalar, or it involves an alias, anchor or merge key
    */
   public static String set(Document document, String key, String value) {
     requireEditable(document, key);
@@ -51,18 +50,17 @@ public final class SingleProperty {
         document.format() == Format.PROPERTIES
             ? PropertiesEditor.set(document, key, value)
             : setInTree(document, key, value);
-    Document.parseAll(document.format(), text); // it may have grown beyond a limit
+    Document.parseAll(document.format(), text); // Checks the limits again.
     return text;
   }
 
   /**
-   * The text without one property, and everything else as it was. Properties, YAML and JSON. The
-   * comment behind it goes with it, those above it stay.
+   * Removes one property from a properties, YAML or JSON file. A trailing comment is removed with
+   * it, and all other text is preserved.
    *
-   * @return absent if there is no such property
-   * @throws FormatException if the format has no single properties to remove, if there are other
-   *     keys below this one, if it is an element of a list, or if it is not written in a way that
-   *     can be removed alone: by an alias, twice, or as the only member of a mapping of YAML
+   * @return the whole new text, or empty if the property does not exist
+   * @throws FormatException if the format is not editable, or if the key has children, is a list
+   *     element, comes from an alias, is defined twice or is the only member of a YAML mapping
    */
   public static Optional<String> remove(Document document, String key) {
     requireEditable(document, key);
@@ -167,7 +165,7 @@ public final class SingleProperty {
     }
   }
 
-  /** What the container at the path's end becomes. */
+  /** Inserts a new key, and returns the updated container at the end of the path. */
   private static Value grown(KeyPath path, String key, Scalar value, TreeEditor editor)
       throws NotInPlaceException {
     if (path.last() instanceof Sequence sequence) {
@@ -203,7 +201,7 @@ public final class SingleProperty {
     return Values.with(mapping, names.get(0), added);
   }
 
-  /** Whether these are one name with dots or brackets where none belong. */
+  /** Returns whether the key could not be split because its dots or brackets are malformed. */
   private static boolean isNoKey(List<String> names) {
     String first = names.get(0);
     boolean inBrackets = first.startsWith("[") && first.indexOf(']') == first.length() - 1;
@@ -241,7 +239,7 @@ public final class SingleProperty {
     }
     Value.Member member = ((Mapping) value).members().get((String) step);
     if (member == null) {
-      throw new IllegalArgumentException(step + " is no member");
+      throw new IllegalArgumentException(step + " is not a member");
     }
     return member.value();
   }

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Replacements of parts of a text, gathered in any order. */
+/** Collects replacements of text ranges in any order and applies them together. */
 final class TextEdits {
   private record Edit(int start, int end, String text) {}
 
@@ -15,7 +15,10 @@ final class TextEdits {
     edits.add(new Edit(start, end, text));
   }
 
-  /** The text with all replacements; empty if they overlap. What is inserted comes first. */
+  /**
+   * Returns the edited text, or empty if ranges overlap. An insertion precedes a replacement at the
+   * same offset.
+   */
   Optional<String> applyTo(String text) {
     edits.sort(Comparator.comparingInt(Edit::start).thenComparingInt(Edit::end));
     StringBuilder out = new StringBuilder();

@@ -24,12 +24,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes JSON and YAML where it is written, through the places that the parser told. It knows the
- * usual ways to write them and not all: so the result is read again, and counts only if it says
- * what it shall.
+ * Edits JSON and YAML in place, using the positions that the parser recorded. It handles only the
+ * common layouts, so it parses the result again and accepts it only if it has the expected content.
  */
 final class TreeEditor {
-  /** What is not written here in a way that can be changed alone. */
+  /** Thrown when a change cannot be made without rewriting the file. */
   static final class NotInPlaceException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -54,9 +53,9 @@ final class TreeEditor {
   }
 
   /**
-   * The text with all changes, if it says what is expected.
+   * Applies the collected edits and returns the new text.
    *
-   * @throws NotInPlaceException if it does not
+   * @throws NotInPlaceException if the text does not parse to the expected value
    */
   String result(Value expected) throws NotInPlaceException {
     String result =
@@ -85,7 +84,8 @@ final class TreeEditor {
       throw new NotInPlaceException("it has an anchor or a tag");
     }
     String written = written(old, now, first);
-    // A sequence may stand as far left as its key; nothing else that begins a line may.
+    // A sequence may have the same indentation as its key, but any other value must be indented
+    // further.
     boolean indentless = block && span.start() < end && span.column() <= container.column();
     String lead = indentless ? "  " : span.start() == end ? " " : "";
     edits.add(span.start(), end, lead + written);
@@ -105,7 +105,7 @@ final class TreeEditor {
     return Emitter.json(now);
   }
 
-  /** Sets members and removes those whose value is empty. */
+  /** Sets the given members, and removes those that map to an empty optional. */
   void change(Mapping mapping, Map<String, Optional<Value>> changes) throws NotInPlaceException {
     for (Map.Entry<String, Optional<Value>> change : changes.entrySet()) {
       Member member = mapping.members().get(change.getKey());
@@ -178,7 +178,7 @@ final class TreeEditor {
     edits.add(start, lineEnd, "");
   }
 
-  /** After the line that the offset is in. */
+  /** Inserts lines after the line that contains the offset. */
   private void insertLines(int offset, String lines) {
     if (offset > 0 && text.charAt(offset - 1) == '\n') {
       edits.add(offset, offset, lines);
@@ -212,7 +212,7 @@ final class TreeEditor {
     insertLines(contentEnd(sequence), indent + "- " + Emitter.yamlScalar(item) + terminator);
   }
 
-  /** A comma, and a new line if the first element stands on its own. */
+  /** Returns a comma, followed by a line break if the first element is on its own line. */
   private String separator(Value first) {
     int start = source.lineStart(first.span().line());
     String before = text.substring(start, first.span().start());
@@ -225,7 +225,10 @@ final class TreeEditor {
     }
   }
 
-  /** Where what a block says ends; the parser's end includes what follows it. */
+  /**
+   * Returns the end of a value's content. The parser's span of a block also covers trailing blank
+   * lines and comments.
+   */
   private int contentEnd(Value value) {
     if (value instanceof Mapping mapping && !mapping.flow()) {
       int end = value.span().start();
@@ -243,12 +246,15 @@ final class TreeEditor {
     }
     int end = value.span().end();
     while (end > value.span().start() && Character.isWhitespace(text.charAt(end - 1))) {
-      end--; // of a block scalar, whose last line break belongs to it
+      end--; // A block scalar's span includes its final line break.
     }
     return end;
   }
 
-  /** An alias ends with its line: its value is elsewhere. */
+  /**
+   * Returns the end of a member. For an alias that is the end of its line, because the value is
+   * elsewhere.
+   */
   private int memberEnd(Member member) {
     boolean own = member.value().span().start() >= member.name().end();
     return own ? contentEnd(member.value()) : source.lineEnd(member.name().end());
@@ -272,7 +278,10 @@ final class TreeEditor {
     return text.substring(start, end);
   }
 
-  /** How the first member of the whole is indented, if it stands on its own line. */
+  /**
+   * Returns the file's indentation unit, taken from the root's first member. The default is two
+   * spaces.
+   */
   private String unit() {
     if (document.root() instanceof Mapping mapping && !mapping.members().isEmpty()) {
       Span first = mapping.members().values().iterator().next().name();
@@ -284,7 +293,7 @@ final class TreeEditor {
     return "  ";
   }
 
-  /** Changes of what is in braces: commas have to stay right. */
+  /** Edits a mapping in braces and keeps its commas valid. */
   private final class FlowEdits {
     private final Mapping mapping;
     private final List<String> names;
@@ -334,15 +343,15 @@ final class TreeEditor {
       }
     }
 
-    /** Or what looks like one; JSON has none. */
+    /** Returns whether the mapping may contain a YAML comment. False positives are possible. */
     private boolean hasComments() {
       String all = text.substring(mapping.span().start(), mapping.span().end());
       return document.format() == Format.YAML && COMMENT.matcher(all).find();
     }
 
-    /** The last member that is kept. */
+    /** Deletes the members that are not retained, and returns the last retained name or null. */
     private @Nullable String removeOthers() {
-      String before = null; // the last member kept so far
+      String before = null;
       for (int i = 0; i < names.size(); i++) {
         String name = names.get(i);
         if (kept.contains(name)) {

@@ -16,12 +16,12 @@ import java.util.NavigableMap;
 import java.util.Set;
 
 /**
- * How long a HOCON text may become when its substitutions are resolved. Each of twenty lines that
- * says the line before twice makes a million of one, and the library has no bound. The figure is an
- * upper estimate: strings that merely look like substitutions count too.
+ * Estimates the size of a HOCON text after substitution, and rejects it if it is too large. Twenty
+ * lines that each repeat the previous one twice expand a millionfold, and the library has no limit.
+ * The estimate is an upper bound, because strings that look like substitutions count too.
  */
 final class HoconGrowth {
-  /** How long a chain of references may be: the library follows it by recursion. */
+  /** The maximum length of a chain of references, which the library follows recursively. */
   private static final int CHAIN_MAX = 64;
 
   private final NavigableMap<String, Leaf> leaves;
@@ -74,7 +74,7 @@ final class HoconGrowth {
       sum = bounded(sum + target(reference.path()));
     }
     if (cycleSeen) {
-      // it appends to what it was before, perhaps twice each time
+      // A self-reference appends to the previous value and may double it each time.
       sum = bounded(sum << Math.min(24, leaf.references().size()));
     }
     cycleSeen |= outer;
@@ -83,7 +83,10 @@ final class HoconGrowth {
     return sum;
   }
 
-  /** A whole subtree, one leaf, or the leaf that the path leads through. */
+  /**
+   * Returns the expanded size of a substitution's target: a leaf, a subtree, or the leaf that the
+   * path passes through.
+   */
   private long target(String expression) {
     List<String> names;
     try {

@@ -14,15 +14,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a HOCON text says before its substitutions are resolved. The library shows nothing of what
- * is unresolved but its rendering: parts of a concatenation side by side, definitions that may be
- * merged with commas between, the lowest first.
+ * Lists the leaves of a HOCON text before substitution. The library exposes unresolved values only
+ * as rendered text, so this class parses that text: concatenated parts are adjacent, and the
+ * definitions of one key are separated by commas, lowest precedence first.
  */
 final class HoconLeaves {
-  /** Between the names of a path: sorts before every other char of a name. */
+  /** Separates the names in a path. It sorts before every other char. */
   static final String BETWEEN = "\0";
 
-  /** What a rendering is made of: a substitution, a text in quotes, or any other char. */
+  /** Matches a token of rendered text: a substitution, a quoted string or other characters. */
   private static final Pattern TOKEN =
       Pattern.compile(
           "\\$\\{(\\??)((?:\"(?:[^\"\\\\]|\\\\.)*+\"|[^}\"])*+)}"
@@ -30,11 +30,11 @@ final class HoconLeaves {
           Pattern.DOTALL);
 
   /**
-   * A value that is no mapping, or not known to be one.
+   * A value that is not known to be an object.
    *
-   * @param text as the library renders it
-   * @param definitions the lowest first
-   * @param references all substitutions in it
+   * @param text the library's rendering
+   * @param definitions lowest precedence first
+   * @param references all substitutions in the value
    */
   record Leaf(String text, int line, List<Definition> definitions, List<Reference> references) {
     static Leaf of(String text, int line) {
@@ -78,16 +78,16 @@ final class HoconLeaves {
     }
   }
 
-  /** A substitution; the path is written as the library does. */
+  /** A substitution, with its path in the library's canonical form. */
   record Reference(String path, boolean optional) {}
 
   /**
-   * One of a key's definitions.
+   * One definition of a key.
    *
-   * @param references those in it that are in no list or object
-   * @param object whether an object is a part of it
-   * @param list whether a list is
-   * @param plain whether it has substitutions only
+   * @param references the substitutions outside any list or object
+   * @param object whether it contains an object
+   * @param list whether it contains a list
+   * @param plain whether it consists only of substitutions
    */
   record Definition(List<Reference> references, boolean object, boolean list, boolean plain) {}
 
@@ -96,9 +96,9 @@ final class HoconLeaves {
   private HoconLeaves() {}
 
   /**
-   * By their names with {@link #BETWEEN} between.
+   * Returns the leaves by path, with names joined by {@link #BETWEEN}.
    *
-   * @throws FormatException if they are too deep: dots nest as braces do
+   * @throws FormatException if nesting by braces or dotted keys is too deep
    */
   static NavigableMap<String, Leaf> of(ConfigObject root) {
     HoconLeaves all = new HoconLeaves();
@@ -119,14 +119,14 @@ final class HoconLeaves {
               return;
             }
           } catch (ConfigException.NotResolved e) {
-            // objects merged with a substitution: as one leaf
+            // An object that is merged with a substitution is treated as a leaf.
           }
           String text = value.render(ConfigRenderOptions.concise());
           leaves.put(prefix + name, Leaf.of(text, line));
         });
   }
 
-  /** As the library writes the path; what is none stays as it is. */
+  /** Returns a path in the library's canonical form, or unchanged if it is invalid. */
   static String path(String expression) {
     try {
       return ConfigUtil.joinPath(ConfigUtil.splitPath(expression.strip()));

@@ -35,10 +35,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * HOCON on its own: nothing is included, no environment and no system property is read.
- * Substitutions that the text itself can answer are resolved, others become references ({@link
- * ScalarType#REFERENCE}, see {@link HoconReferences}). A key said twice is no mistake in HOCON: the
- * later one wins. The parser knows lines, not columns.
+ * Parses a standalone HOCON text, without includes, environment variables or system properties.
+ * Substitutions that the text does not define become references; see {@link HoconReferences}.
+ * Duplicate keys are legal, and the later one wins. The parser reports lines but not columns.
  */
 final class HoconReader {
   private static final ConfigParseOptions PARSE =
@@ -47,7 +46,7 @@ final class HoconReader {
           .setOriginDescription("item")
           .setIncluder(new NoIncludes());
 
-  /** What the library puts before its message. */
+  /** Matches the origin that the library prepends to its messages. */
   private static final Pattern ORIGIN = Pattern.compile("^item: \\d+: ");
 
   private final SizeCounter count = new SizeCounter();
@@ -68,7 +67,7 @@ final class HoconReader {
     }
   }
 
-  /** The syntax only: substitutions are not looked at. */
+  /** Checks the syntax without resolving substitutions. */
   static void check(SourceText source) {
     try {
       HoconLeaves.of(parse(source));
@@ -82,7 +81,10 @@ final class HoconReader {
     return ConfigFactory.parseString(source.text(), PARSE).root();
   }
 
-  /** The parser knows the line alone: the place is where that begins. */
+  /**
+   * Converts a library error. It has only a line number, so the column is that of the line's first
+   * non-blank char.
+   */
   private static FormatException refused(SourceText source, ConfigException e) {
     ConfigOrigin origin = e.origin();
     int line = origin == null ? 1 : Math.max(1, origin.lineNumber());
@@ -98,8 +100,10 @@ final class HoconReader {
   }
 
   /**
-   * @param written the value before it was resolved, where there was one: a resolved value has the
-   *     lines of what it refers to
+   * Converts a resolved value.
+   *
+   * @param written the unresolved value, if any. It supplies the position, because a resolved value
+   *     has the line of its target.
    */
   private Value value(ConfigValue value, @Nullable ConfigValue written, int depth) {
     Span place = place(written == null ? value : written);
@@ -131,7 +135,7 @@ final class HoconReader {
       Value value = value(entry.getValue(), before, depth + 1);
       unordered.put(entry.getKey(), new Member(value.span(), value));
     }
-    // the library's maps have no order; the lines have
+    // The library's maps are unordered, so members are sorted by line.
     Map<String, Member> members = new LinkedHashMap<>();
     unordered.entrySet().stream()
         .sorted(Comparator.comparingInt(member -> member.getValue().name().line()))
@@ -143,7 +147,7 @@ final class HoconReader {
     try {
       return written == null ? null : written.get(name);
     } catch (ConfigException.NotResolved e) {
-      return null; // merged with a substitution
+      return null; // The object is merged with a substitution.
     }
   }
 
@@ -172,12 +176,12 @@ final class HoconReader {
     return Span.ofLine(Math.max(0, value.origin().lineNumber()), 0);
   }
 
-  /** Refuses what {@link HoconScan} should have found before. */
+  /** Rejects includes, in case {@link HoconScan} missed one. */
   private static final class NoIncludes
       implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
     @Override
     public ConfigIncluder withFallback(@Nullable ConfigIncluder fallback) {
-      return this; // not the library's, which reads files
+      return this; // Ignores the library's fallback, which reads files.
     }
 
     @Override

@@ -27,14 +27,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves the substitutions that a HOCON text answers itself, and says the others as references:
- * {@code ${key}}, and {@code ${key:default}} for optional ones. The library can leave what it does
- * not know unresolved, but merges it as a list then, and drops what is optional; so it is told of a
- * mark for each, which later becomes the reference. As a mark is a text, what would have to be an
- * object or a list is refused, as is what references cannot say.
+ * Resolves the substitutions that a HOCON text defines, and converts the others to references:
+ * {@code ${key}}, or {@code ${key:default}} if they are optional.
+ *
+ * <p>The library can leave unknown substitutions unresolved, but then merges them as lists and
+ * drops the optional ones. So this class resolves each to a marker string and later replaces the
+ * marker with a reference. It rejects substitutions that would have to be objects or lists, and any
+ * others that a reference cannot express.
  */
 final class HoconReferences {
-  /** No characters; a text that has them all the same is refused. */
+  /** Markers are delimited by Unicode noncharacters. A text that contains one is rejected. */
   private static final char OPEN = '\uFFFE';
 
   private static final char CLOSE = '\uFFFF';
@@ -45,7 +47,7 @@ final class HoconReferences {
   private static final String OVERRIDING =
       "A value can be overridden by only one optional substitution from another item.";
 
-  /** What a mark stands for; without a default for what is required. */
+  /** The substitution behind a marker. A required substitution has no default. */
   private record Meaning(String path, @Nullable String otherwise) {}
 
   private final ConfigObject written;
@@ -70,7 +72,7 @@ final class HoconReferences {
     }
   }
 
-  /** The text's objects, with marks for what it does not define. */
+  /** Returns the resolved root, with a marker for each undefined substitution. */
   ConfigObject resolve() {
     ConfigObject without = resolve(written.toConfig(), false);
     if (undefined.stream().noneMatch(optional::contains)) {
@@ -91,7 +93,7 @@ final class HoconReferences {
     for (Map.Entry<String, Leaf> entry : overridden) {
       String own = ConfigUtil.joinPath(names(entry.getKey()));
       for (Reference reference : entry.getValue().references()) {
-        // what the lower definition refers to was taken without its own optional substitutions
+        // The default was computed without optional substitutions, so it must not depend on any.
         if (!reference.path().equals(own) && isOptional(resolved, reference)) {
           throw refused(entry.getValue().line(), OVERRIDING);
         }
@@ -117,7 +119,7 @@ final class HoconReferences {
       leaves.values().forEach(this::requireSound);
       return resolved;
     } catch (ConfigException.WrongType e) {
-      leaves.values().forEach(this::requireSound); // tells the line
+      leaves.values().forEach(this::requireSound); // Reports the error with its line, if possible.
       throw String.valueOf(e.getMessage()).indexOf(OPEN) < 0 ? e : refused(0, TEXT_ONLY);
     }
   }
@@ -140,7 +142,7 @@ final class HoconReferences {
 
       @Override
       public ConfigResolver withFallback(ConfigResolver fallback) {
-        return this; // not the library's, which may know of an environment
+        return this; // Ignores the library's fallback, which may read environment variables.
       }
     };
   }
@@ -150,7 +152,6 @@ final class HoconReferences {
     return ConfigValueFactory.fromAnyRef(OPEN + "" + (meanings.size() - 1) + CLOSE, "item");
   }
 
-  // ---- what references can say
 
   private boolean isUndefined(Reference reference) {
     return undefined.contains(reference.path());
@@ -168,7 +169,10 @@ final class HoconReferences {
     }
   }
 
-  /** The one optional substitution that a lower definition stays in force without. */
+  /**
+   * Returns the single undefined optional substitution that overrides an earlier definition, or
+   * null.
+   */
   private @Nullable Reference overriding(Leaf leaf) {
     List<Definition> definitions = leaf.definitions();
     Definition last = definitions.get(definitions.size() - 1);
@@ -189,7 +193,7 @@ final class HoconReferences {
     return last.references().get(0);
   }
 
-  /** What a lower definition says, as the default of a reference. */
+  /** Converts an overridden definition to the default value of a reference. */
   private String otherwise(@Nullable ConfigValue lower, int line) {
     if (lower == null || lower.valueType() == ConfigValueType.NULL) {
       return "";
@@ -217,13 +221,12 @@ final class HoconReferences {
     return List.of(key.split(HoconLeaves.BETWEEN, -1));
   }
 
-  // ---- as references
 
   static boolean isMarked(String text) {
     return text.indexOf(OPEN) >= 0;
   }
 
-  /** A text with its marks said as references. */
+  /** Replaces the markers in a text with references. */
   String text(String marked, int line) {
     StringBuilder out = new StringBuilder();
     Matcher mark = MARK.matcher(marked);

@@ -8,9 +8,8 @@ import java.util.Deque;
 import java.util.regex.Pattern;
 
 /**
- * A look at a HOCON text before its parser, which recurses without a bound and does not say where
- * an include or a bracket stands: brackets and includes outside of strings and comments, and that
- * strings end.
+ * Pre-checks a HOCON text for includes, unbalanced brackets, deep nesting and unterminated strings.
+ * The library's parser has no recursion limit and does not report the positions of these errors.
  */
 final class HoconScan {
   static final String NO_INCLUDES = "HOCON includes are not supported. Use muster.include instead.";
@@ -18,7 +17,10 @@ final class HoconScan {
   private static final Pattern INCLUDE =
       Pattern.compile("include(?=[ \\t]*(?:[\"\\n\\r]|[ \\t](?:required|file|url|classpath)\\())");
 
-  /** Of one path: enough for text that is not a path, too few to exhaust a stack. */
+  /**
+   * The maximum number of dots in a path: generous for unquoted text, but too few to overflow the
+   * stack.
+   */
   private static final int DOTS_MAX = 500;
 
   private static final String ENDS_PATH = "{}[],=:\n\r";
@@ -70,7 +72,7 @@ final class HoconScan {
     }
   }
 
-  /** After the closing quotes. */
+  /** Returns the offset after a string's closing quotes. */
   private static int afterString(SourceText source, int start) {
     String text = source.text();
     if (text.startsWith("\"\"\"", start)) {
@@ -80,7 +82,7 @@ final class HoconScan {
       }
       end += 3;
       while (end < text.length() && text.charAt(end) == '"') {
-        end++; // further quotes belong to the string
+        end++; // Extra quotes belong to the string.
       }
       return end;
     }

@@ -29,18 +29,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * JSON as RFC 8259 has it: no comments, no duplicate names, one value and nothing after it. Jackson
- * can refuse duplicates too, but does not tell where the first one is.
+ * Parses strict JSON (RFC 8259): one value, without comments or duplicate names. Duplicates are
+ * detected here because Jackson does not report the position of the first one.
  */
 final class JsonReader {
   private static final JsonFactory JSON =
       JsonFactory.builder()
-          // names come from users: they must not fill a table of the whole process
+          // Field names are user input and must not fill a process-wide table.
           .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
           .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
           .streamReadConstraints(
               StreamReadConstraints.builder()
-                  // more than ours, which have the better sentence and place
+                  // These exceed Muster's own limits, whose errors have better messages and
+                  // positions.
                   .maxNestingDepth(FormatLimits.DEPTH_MAX + 2)
                   .maxNumberLength(FormatLimits.CONTENT_BYTES_MAX)
                   .maxStringLength(FormatLimits.CONTENT_BYTES_MAX)
@@ -48,13 +49,15 @@ final class JsonReader {
                   .build())
           .build();
 
-  /** Words that are no literal; told with the place after them. */
+  /**
+   * Matches Jackson's error for an unknown word, which it reports at the position after the word.
+   */
   private static final Pattern TOKEN =
       Pattern.compile("^(?:Non-standard|Unrecognized) token '([^']+)'");
 
   private static final Pattern CHARACTER = Pattern.compile("^Unexpected character \\('(.)'");
 
-  /** What Jackson says to Java programmers. */
+  /** Matches the parts of Jackson's messages that only make sense to Java programmers. */
   private static final Pattern ASIDE =
       Pattern.compile(
           " \\((?:code \\d+\\)|not recognized as one[^)]*\\)|start marker at .*$)|: enable `JsonReadFeature.*$");
@@ -84,7 +87,7 @@ final class JsonReader {
     } catch (JsonProcessingException e) {
       throw new FormatException(problem(source, e));
     } catch (IOException e) {
-      throw new UncheckedIOException(e); // reading a string does no IO
+      throw new UncheckedIOException(e); // Reading a string does no I/O.
     }
   }
 
@@ -100,7 +103,7 @@ final class JsonReader {
     }
     Matcher character = CHARACTER.matcher(message);
     if (character.find() && offset > 0 && !source.text().startsWith(character.group(1), offset)) {
-      offset--; // it was read already
+      offset--; // The parser has already consumed the character.
     }
     return source.problem(offset, ParserMessages.of(ASIDE.matcher(message).replaceAll("")));
   }
@@ -137,7 +140,7 @@ final class JsonReader {
     if (type == ScalarType.STRING) {
       Strings.requireWhole(text, start);
     }
-    parser.finishToken(); // strings are read lazily, and their end is only then known
+    parser.finishToken(); // Strings are read lazily, so their end is not known before this call.
     return new Scalar(type, text, start.to(end()));
   }
 
@@ -157,7 +160,7 @@ final class JsonReader {
     return new Mapping(members, true, start.to(end()));
   }
 
-  /** After the quote that closes the name; Jackson reads names together with the colon. */
+  /** Returns the offset after a name's closing quote. Jackson's own position is after the colon. */
   private int nameEnd(int start) {
     String text = source.text();
     int i = start + 1;

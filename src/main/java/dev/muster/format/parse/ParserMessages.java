@@ -3,7 +3,7 @@ package dev.muster.format.parse;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Makes one sentence of a parser's message. */
+/** Normalizes a parser's error message to one short sentence. */
 public final class ParserMessages {
   private static final int CHARS_MAX = 300;
 

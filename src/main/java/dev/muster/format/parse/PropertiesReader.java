@@ -29,11 +29,11 @@ public final class PropertiesReader {
   /**
    * A parsed property and its position.
    *
-   * @param place of the key as it is written, escapes included
-   * @param valueStart where the value as written begins, or would begin
-   * @param valueEnd where the entry ends, its line's terminator left out
-   * @param separated whether a {@code =} or {@code :} stands between
-   * @param bare whether nothing at all stands after the key
+   * @param place the position of the key, including escapes
+   * @param valueStart the offset at which the raw value starts, or would start
+   * @param valueEnd the offset at which the entry ends, before the line terminator
+   * @param separated whether {@code =} or {@code :} follows the key
+   * @param bare whether nothing follows the key
    */
   public record Entry(
       String key,
@@ -52,7 +52,7 @@ public final class PropertiesReader {
   private final SourceText source;
   private final String text;
 
-  /** The logical line being read: its chars, and where each is in the text. */
+  /** The current logical line. {@code offsets} holds the source offset of each of its chars. */
   private final StringBuilder line = new StringBuilder();
 
   private int[] offsets = new int[128];
@@ -97,7 +97,9 @@ public final class PropertiesReader {
     return parse(source).documents();
   }
 
-  /** Describes the first definitions that override an earlier one in their document. */
+  /**
+   * Returns a warning for each key that is repeated within a document, up to the limit on problems.
+   */
   public static List<Problem> repeatedKeys(SourceText source) {
     return ParseLimit.call(source, () -> parse(source).repeatedKeys());
   }
@@ -161,7 +163,7 @@ public final class PropertiesReader {
                 .formatted(message, ignoredSeparatorLine));
   }
 
-  /** Gathers the next logical line that is neither blank nor a comment. */
+  /** Reads the next logical line that is neither blank nor a comment. Returns false at the end. */
   private boolean advance() {
     startsDocument = false;
     char commentPrefix = 0;
@@ -190,7 +192,10 @@ public final class PropertiesReader {
     return false;
   }
 
-  /** Whether there is a line: what goes on after a backslash alone begins anew, as in Java. */
+  /**
+   * Reads a logical line. Returns false for a lone backslash, after which the JDK also starts a new
+   * line.
+   */
   private boolean gather(int start) {
     line.setLength(0);
     lineStart = start;
@@ -199,7 +204,7 @@ public final class PropertiesReader {
       if (text.charAt(i) != '\\') {
         append(i++);
       } else if (i + 1 == text.length()) {
-        i++; // a lone backslash at the very end says nothing
+        i++; // A trailing backslash at the end of the file is ignored.
       } else if (isBreak(text.charAt(i + 1))) {
         int after = text.startsWith("\r\n", i + 1) ? i + 3 : i + 2;
         if (line.isEmpty()) {

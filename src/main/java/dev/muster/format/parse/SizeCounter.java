@@ -5,7 +5,10 @@ import dev.muster.format.FormatLimits;
 import dev.muster.format.Problem;
 import dev.muster.format.Span;
 
-/** Keeps one text within the limits on values, their characters and depth. */
+/**
+ * Enforces the limits on the number of values, their total length and the nesting depth of one
+ * file.
+ */
 public final class SizeCounter {
   private long values;
   private long chars;
@@ -21,7 +24,7 @@ public final class SizeCounter {
     }
   }
 
-  /** Of what may be longer than it is written. */
+  /** Counts chars that can exceed the source length, for example through aliases. */
   void addChars(long more, Span place) {
     chars += more;
     if (chars > FormatLimits.VALUE_CHARS_MAX) {

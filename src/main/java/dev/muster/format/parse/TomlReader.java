@@ -32,21 +32,21 @@ import org.tomlj.TomlPosition;
 import org.tomlj.TomlTable;
 import org.tomlj.TomlVersion;
 
-/** TOML 1.0. Values have the place of their key. */
+/** Parses TOML 1.0. A value has the position of its key. */
 final class TomlReader {
   private static final TomlParseOptions OPTIONS =
       TomlParseOptions.sourceless()
           .withVersion(TomlVersion.V1_0_0)
           .withMaxNestingDepth(FormatLimits.DEPTH_MAX);
 
-  /** Java leaves out seconds that are zero, which TOML demands. */
+  /** TOML requires seconds, which {@code toString} omits if they are zero. */
   private static final Map<Class<?>, DateTimeFormatter> WHOLE_TIME =
       Map.of(
           LocalTime.class, DateTimeFormatter.ISO_LOCAL_TIME,
           LocalDateTime.class, DateTimeFormatter.ISO_LOCAL_DATE_TIME,
           OffsetDateTime.class, DateTimeFormatter.ISO_OFFSET_DATE_TIME);
 
-  /** A message that begins with a key, which is not to be written otherwise. */
+  /** Matches an error that starts with a key. The key is quoted so that it is not capitalized. */
   private static final Pattern KEY_FIRST =
       Pattern.compile("^(.{1,200}?)( previously defined| is not a table| is not an array)");
 

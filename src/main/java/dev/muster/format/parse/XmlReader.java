@@ -26,15 +26,17 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * XML 1.0 with namespaces, with only the five predefined entities. A DOCTYPE is ignored and nothing is
- * fetched. An element is a scalar if it has text only, else a mapping of its attributes ({@code
- * @name}), its children (a sequence where a name repeats) and its own text ({@code #text}), without
- * the white space around it. The root element is the one member of the whole.
+ * Parses XML 1.0 with namespaces and only the five predefined entities. A DOCTYPE is ignored, and
+ * nothing is fetched.
+ *
+ * <p>An element with only text is a scalar. Any other element is a mapping of its attributes
+ * ({@code @name}), its children (a sequence if a name repeats) and its trimmed text ({@code
+ * #text}). The root element is the only member of the document.
  */
 final class XmlReader {
   private static final String TEXT = "#text";
 
-  /** What the JDK has no sentences for. */
+  /** Matches namespace errors, which the JDK reports as message keys instead of sentences. */
   private static final Pattern NAMESPACES =
       Pattern.compile("REC-xml-names-\\d+#(\\w+)\\?(.*)", Pattern.DOTALL);
 
@@ -51,7 +53,7 @@ final class XmlReader {
   }
 
   static Value read(SourceText source) {
-    // the JDK's own: others on the class path understand other settings
+    // Uses the JDK's parser, because others on the class path have different settings.
     XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
@@ -68,7 +70,9 @@ final class XmlReader {
     }
   }
 
-  /** The parser tells where it stopped, which is after a tag or an entity that is wrong. */
+  /**
+   * Converts a parser error. Its position is after the faulty tag or entity, so it is moved back.
+   */
   private static Problem problem(SourceText source, XMLStreamException e) {
     Location place = e.getLocation();
     int line = place == null ? 1 : Math.max(1, place.getLineNumber());
@@ -95,7 +99,9 @@ final class XmlReader {
     return source.problem(offset, ParserMessages.of(message));
   }
 
-  /** Where a tag has an attribute for the second time; where it begins if that is not found. */
+  /**
+   * Returns the offset of an attribute's second occurrence, or the tag's offset if there is none.
+   */
   private static int second(String text, int tag, String attribute) {
     Matcher found = Pattern.compile("\\s(" + Pattern.quote(attribute) + ")\\s*=").matcher(text);
     return found.find(tag) && found.find() ? found.start(1) : tag;
@@ -207,7 +213,10 @@ final class XmlReader {
     return prefix == null || prefix.isEmpty() ? local : prefix + ":" + local;
   }
 
-  /** Of the tag just read: the parser tells where it ends, and no tag has a {@code <} inside. */
+  /**
+   * Returns the span of the last tag. The parser reports only its end, but a tag cannot contain
+   * {@code <}.
+   */
   private Span place() {
     int end = Math.min(reader.getLocation().getCharacterOffset(), source.text().length());
     int start = Math.max(0, source.text().lastIndexOf('<', Math.max(0, end - 1)));

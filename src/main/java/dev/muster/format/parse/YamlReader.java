@@ -36,15 +36,17 @@ import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * YAML 1.2 with its core schema, built from the parser's events: so every value has its place, and
- * aliases cost what they stand for. Merge keys ({@code <<}) are of YAML 1.1 but widely used, and
- * are understood; a member's own keys win, then those of the first mapping merged.
+ * Parses YAML 1.2 with the core schema. Values are built from parser events, so that each has a
+ * position and aliases count towards the limits at their expanded size.
+ *
+ * <p>Merge keys ({@code <<}) from YAML 1.1 are supported because they are widely used. A mapping's
+ * own keys win, then those of the first merged mapping.
  */
 final class YamlReader {
   private static final LoadSettings SETTINGS =
       LoadSettings.builder().setCodePointLimit(FormatLimits.CONTENT_BYTES_MAX + 1).build();
 
-  /** A value; how many values and characters it is when aliases are followed, and how deep. */
+  /** A value with its node count, length and depth after expanding aliases. */
   private record Built(Value value, int size, long chars, int depth) {}
 
   private final SourceText source;
@@ -88,7 +90,10 @@ final class YamlReader {
     return source.problem(offset, ParserMessages.of(context + problem));
   }
 
-  /** The tab that indents the line, where there is one: the parser may point after it. */
+  /**
+   * Returns the offset of a tab in the line's indentation, if any. The parser may report a later
+   * position.
+   */
   private int firstTab(int offset) {
     int start = source.lineStart(source.lineOf(offset));
     int tab = source.text().indexOf('\t', start);
@@ -243,7 +248,7 @@ final class YamlReader {
     return offset(mark.getIndex());
   }
 
-  /** The parser counts code points. */
+  /** Converts the parser's code point index to a char offset. */
   private int offset(int codePoint) {
     return offsets == null ? codePoint : offsets[Math.min(codePoint, offsets.length - 1)];
   }

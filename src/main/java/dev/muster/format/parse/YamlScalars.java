@@ -15,7 +15,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.resolver.ScalarResolver;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
-/** What a scalar of YAML is: its tag's word, else the core schema's. */
+/** Determines the type of a YAML scalar from its tag, or else by the core schema. */
 public final class YamlScalars {
   private static final ScalarResolver RESOLVER = new CoreSchema().getScalarResolver();
 
@@ -36,7 +36,7 @@ public final class YamlScalars {
     return new Scalar(type, canonical(type, text, place), place);
   }
 
-  /** What a plain scalar of this text would be. */
+  /** Returns the type that this text has as an unquoted scalar. */
   public static ScalarType plainType(String text) {
     return TAGS.getOrDefault(RESOLVER.resolve(text, true).getValue(), ScalarType.STRING);
   }

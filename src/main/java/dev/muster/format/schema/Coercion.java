@@ -10,9 +10,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Reads text of properties as what a schema missed there. */
+/**
+ * Converts the string values of a properties file to the numbers or booleans that a schema expects.
+ */
 final class Coercion {
-  /** Whether the violation led to a new reading of its place, which is then in the map. */
+  /**
+   * Records a converted value for the violation's JSON pointer. Returns false if no new conversion
+   * applies.
+   */
   static boolean add(ValidationMessage message, Map<String, JsonNode> readings) {
     JsonNode found = message.getInstanceNode();
     String pointer = message.getInstanceLocation().toString();

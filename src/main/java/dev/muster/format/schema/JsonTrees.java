@@ -20,16 +20,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Values as the tree that the schema library knows, and back to their lines. */
+/**
+ * Converts values to Jackson trees for the schema library, and maps violations back to source
+ * lines.
+ */
 final class JsonTrees {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-  /** {@code ${key:default}}, the default a word. */
+  /** Matches {@code ${key:default}} with a single-word default. */
   private static final Pattern ONLY_REFERENCE =
       Pattern.compile("\\$\\{(?:[^:\\\\{}]|\\\\:)++:([\\w.+-]+)}");
 
   /**
-   * @param instead nodes to put at some JSON pointers, instead of what the value says
+   * Converts a value to a Jackson tree.
+   *
+   * @param instead replacement nodes by JSON pointer
    */
   static JsonNode of(Value value, Map<String, JsonNode> instead) {
     return node(value, "", instead);
@@ -72,7 +77,10 @@ final class JsonTrees {
     };
   }
 
-  /** One reference with a default counts as that if it is a number or a boolean, else as text. */
+  /**
+   * Converts a single reference to its default if that is a number or a boolean, and to text
+   * otherwise.
+   */
   private static JsonNode reference(String text) {
     Matcher only = ONLY_REFERENCE.matcher(text);
     Scalar otherwise = Values.literal(only.matches() ? only.group(1) : "");
@@ -89,7 +97,10 @@ final class JsonTrees {
         : NODES.numberNode(number);
   }
 
-  /** Infinite and not-a-number have no exact form; a huge exponent must not be written out. */
+  /**
+   * Converts a decimal. Infinity, NaN and huge exponents become doubles, so that they are never
+   * expanded.
+   */
   static JsonNode decimal(String text) {
     String lower = text.toLowerCase(Locale.ROOT);
     if (lower.endsWith("nan")) {
@@ -105,11 +116,11 @@ final class JsonTrees {
           ? NODES.numberNode(number)
           : NODES.numberNode(number.doubleValue());
     } catch (NumberFormatException e) {
-      return NODES.numberNode(Double.parseDouble(text)); // an exponent beyond BigDecimal's
+      return NODES.numberNode(Double.parseDouble(text)); // The exponent exceeds BigDecimal's range.
     }
   }
 
-  /** The line of what a violation speaks of: a member that it names, else the place itself. */
+  /** Returns the line of the member that a violation names, or else of the value at its path. */
   static int line(Value root, JsonNodePath path, @Nullable String property) {
     Value value = root;
     int line = root.span().line();

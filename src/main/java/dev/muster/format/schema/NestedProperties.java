@@ -16,11 +16,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Flat properties as a tree: {@code a.b[0].c=1}. What does not fit together (a value and keys below
- * it, elements that miss) is told as a violation, since no schema could say it better.
+ * Flat properties such as {@code a.b[0].c=1}, nested into a tree. Conflicts, such as a key with
+ * both a value and children or a gap in a list, are reported as violations.
  */
 record NestedProperties(Value root, List<Violation> conflicts) {
-  /** Under construction: members by name, or elements by index in brackets. */
+  /** A tree node under construction. Its children are keyed by name or by bracketed index. */
   private static final class Branch {
     private final Map<String, Branch> below = new LinkedHashMap<>();
     private final Span name;

@@ -10,8 +10,8 @@ import java.util.Deque;
 import java.util.regex.Matcher;
 
 /**
- * Regular expressions whose time grows with the text alone: RE2 has no backtracking. What its
- * counted repetitions write out is bounded before it is built.
+ * Compiles regular expressions with RE2, which matches in linear time. The expansion of counted
+ * repetitions is bounded before compiling.
  */
 public final class Patterns {
   private static final java.util.regex.Pattern REPETITION =
@@ -42,12 +42,12 @@ public final class Patterns {
         "The pattern '" + Strings.shorten(pattern) + "' is invalid: " + why + ".");
   }
 
-  /** An upper estimate of what there is after {@code x{n}} is written as n times x. */
+  /** Returns an upper bound on the pattern's size after expanding each {@code x{n}} to n copies. */
   private static long size(String pattern) {
     Matcher repetition = REPETITION.matcher(pattern);
     Deque<Long> outer = new ArrayDeque<>();
-    long group = 0; // of the group that is open
-    long last = 0; // of what a repetition would repeat
+    long group = 0; // The size of the innermost open group.
+    long last = 0; // The size of the element that a repetition would apply to.
     int i = 0;
     while (i < pattern.length()) {
       char c = pattern.charAt(i);

@@ -48,7 +48,7 @@ final class ProfileOverlays {
       return upper;
     }
     if (!(upper instanceof Mapping overrides)) {
-      return Values.isNull(upper) ? lower : upper; // an emptied section overrides nothing
+      return Values.isNull(upper) ? lower : upper; // An empty section overrides nothing.
     }
     Map<String, Member> members = new LinkedHashMap<>(defaults.members());
     overrides

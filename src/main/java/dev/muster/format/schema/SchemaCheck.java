@@ -22,31 +22,30 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A JSON Schema (2020-12 unless {@code $schema} says 2019-09, draft-07, draft-06 or draft-04) that
- * contents are checked against: JSON, YAML, TOML, HOCON and properties.
+ * A compiled JSON Schema that validates JSON, YAML, TOML, HOCON and properties. The dialect is
+ * 2020-12, unless {@code $schema} names 2019-09, draft-07, draft-06 or draft-04.
  *
- * <ul>
- *   <li>Properties are nested by their dots and brackets first: {@code a.b[0]=1} is checked as
- *       {@code {"a":{"b":["1"]}}}. Where a value is not what the schema asks for and its text is (a
- *       number, {@code true}, {@code false}), it counts as that; elsewhere it stays text.
- *   <li>TOML's dates and times and HOCON's unresolved substitutions are strings.
- *   <li>Nothing is fetched: a schema may refer to itself and to what it embeds.
- *   <li>Patterns are those of RE2, which no input makes slow; so there is no look-ahead and no back
- *       reference. {@code format} is an annotation, as 2020-12 has it.
- * </ul>
+ * <ul> <li>Properties are nested first: {@code a.b[0]=1} is validated as {@code {"a":{"b":["1"]}}}.
+ * A string is converted to a number or boolean only where the schema requires one. <li>TOML dates
+ * and times and unresolved HOCON substitutions are strings. <li>Nothing is fetched: references must
+ * point into the schema itself. <li>Patterns use RE2, which runs in linear time and has no
+ * look-ahead or back references. <li>{@code format} is only an annotation, as in 2020-12. </ul>
  *
- * Immutable, for any thread. Compiling costs more than a check: keep it.
+ * <p>Instances are immutable and thread-safe. Cache them, because compiling costs more than
+ * validating.
  */
 public final class SchemaCheck {
-  /** Text becomes numbers, whose neighbours may then ask for more; a fixed point comes soon. */
+  /**
+   * A converted value can activate conditions that require further conversions. A few rounds
+   * suffice.
+   */
   private static final int COERCION_ROUNDS_MAX = 8;
 
   /**
-   * Where a content fails its schema.
+   * A schema violation.
    *
-   * @param pointer a JSON pointer (RFC 6901) into the content; empty for the whole
-   * @param line of that place, from 1; 0 if unknown
-   * @param message one sentence
+   * @param pointer a JSON pointer (RFC 6901) into the content; empty for the root
+   * @param line 1-based; 0 if unknown
    */
   public record Violation(String pointer, int line, String message) {}
 
@@ -57,10 +56,10 @@ public final class SchemaCheck {
   }
 
   /**
-   * Reads a schema, in JSON.
+   * Compiles a schema from JSON.
    *
-   * @throws FormatException if it is no JSON, no schema, too large, or has a pattern that cannot be
-   *     bounded or a reference that leads out of it
+   * @throws FormatException if the schema is malformed or too large, or has an unsupported pattern
+   *     or an external reference
    */
   public static SchemaCheck compile(byte[] schema) {
     return new SchemaCheck(SchemaCompiler.compile(schema));
@@ -70,8 +69,8 @@ public final class SchemaCheck {
    * Returns the violations of each {@link ProfileOverlays overlay} in line order, at most {@link
    * FormatLimits#PROBLEMS_MAX}.
    *
-   * @throws FormatException if the content is of a format without schemas (XML, text, binary), or
-   *     the schema asks for more than {@link FormatLimits#SCHEMA_STEPS_MAX} steps
+   * @throws FormatException if the content is XML, or validation exceeds {@link
+   *     FormatLimits#SCHEMA_STEPS_MAX} steps
    */
   public List<Violation> check(Documents documents) {
     if (documents.format() == Format.XML) {
@@ -115,7 +114,7 @@ public final class SchemaCheck {
     } catch (JsonSchemaException e) {
       throw new FormatException("The schema cannot be applied: " + e.getMessage());
     } catch (StackOverflowError e) {
-      // The library recurses; a schema that refers to itself at the same place has no end.
+      // The library recurses without limit on a schema that refers to itself for the same value.
       throw new FormatException("The schema has a circular reference.");
     }
   }
@@ -136,7 +135,8 @@ public final class SchemaCheck {
   }
 
   /**
-   * Every keyword asks for the configuration once as it begins: that is where steps are counted.
+   * Limits the number of steps. Every keyword reads the execution config once, so that call is
+   * counted.
    */
   private static final class Budget extends ExecutionContext {
     private final int stepsMax;

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a schema of a text, or says what is wrong with it before it is ever used. */
+/** Compiles a schema, and reports its errors up front instead of at first use. */
 final class SchemaCompiler {
   private static final String SCHEMAS_IN_THE_LIBRARY = "classpath:draft";
 
@@ -33,7 +33,7 @@ final class SchemaCompiler {
           .pathType(PathType.JSON_POINTER)
           .locale(Locale.ENGLISH)
           .regularExpressionFactory(regex -> Patterns.compile(regex)::matches)
-          // both would keep a copy of a sub-schema for each way that leads to it: without end
+          // Both options would cache a subschema for every path that leads to it, without limit.
           .cacheRefs(false)
           .preloadJsonSchema(false)
           .build();
@@ -55,7 +55,7 @@ final class SchemaCompiler {
     SchemaWalk.check(node);
     SchemaCycles.check(node);
     try {
-      // one factory a schema: what it embeds is no other schema's business
+      // Each schema gets its own factory, so that its embedded resources stay private.
       JsonSchemaFactory factory = factory(version);
       Set<ValidationMessage> problems =
           factory.getSchema(SchemaLocation.of(version.getId()), CONFIG).validate(node);
@@ -107,7 +107,10 @@ final class SchemaCompiler {
         builder -> builder.schemaLoaders(loaders -> loaders.add(iri -> local(iri.toString()))));
   }
 
-  /** Null lets the library read its own resource; anything else would be a request or a file. */
+  /**
+   * Returns null to let the library load its bundled meta-schemas. Rejects all other IRIs, which
+   * would cause network or file access.
+   */
   private static @Nullable InputStreamSource local(String iri) {
     if (iri.startsWith(SCHEMAS_IN_THE_LIBRARY)) {
       return null;

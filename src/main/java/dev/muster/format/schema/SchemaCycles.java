@@ -13,17 +13,17 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Refuses a schema that leads back to itself without a step into the value: JSON Schema, 9.4.1,
- * "infinite recursive nesting". It would be found only when a value meets it, and nothing could be
- * published then.
+ * Rejects a schema that refers to itself without descending into the value ("infinite recursive
+ * nesting", JSON Schema 9.4.1). Otherwise the cycle would be found only during validation, where it
+ * would block every publish.
  */
 final class SchemaCycles {
-  /** Keywords with schemas of the very same value, which always apply. */
+  /** Keywords whose subschemas always apply to the same value as their parent. */
   private static final List<String> SAME_VALUE = List.of("allOf", "anyOf", "oneOf", "not", "if");
 
   private final JsonNode root;
 
-  /** True while its parts are looked at, false once that is done. */
+  /** Maps each visited schema to true while it is on the search path, and to false afterwards. */
   private final IdentityHashMap<JsonNode, Boolean> open = new IdentityHashMap<>();
 
   private SchemaCycles(JsonNode root) {
@@ -43,7 +43,7 @@ final class SchemaCycles {
 
   private record Step(JsonNode schema, Iterator<JsonNode> next) {}
 
-  /** Depth first, without recursion: references may form long chains. */
+  /** Searches depth-first without recursion, because references can form long chains. */
   private void from(JsonNode start) {
     Deque<Step> way = new ArrayDeque<>();
     enter(start, way);
@@ -91,7 +91,10 @@ final class SchemaCycles {
     return all;
   }
 
-  /** Of a reference to the root or by a plain pointer; others are left to their first use. */
+  /**
+   * Resolves a reference to the root or a plain JSON pointer. Other references are checked at first
+   * use.
+   */
   private JsonNode target(String reference) {
     if (reference.equals("#")) {
       return root;

@@ -8,9 +8,11 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds what would fail only when a value meets it: patterns and references. */
+/**
+ * Checks a schema's patterns and references, which the library would check only during validation.
+ */
 final class SchemaWalk {
-  /** Keywords whose members are named by the user, and are schemas. */
+  /** Keywords that map user-defined names to schemas. */
   private static final Set<String> NAMED =
       Set.of(
           "properties",
@@ -36,7 +38,7 @@ final class SchemaWalk {
     walk.schema(root, true);
   }
 
-  /** First to learn the names that parts give themselves, then to check. */
+  /** Visits a schema. The first pass collects {@code $id}s, and the second one checks. */
   private void schema(JsonNode schema, boolean checking) {
     if (schema.isArray()) {
       schema.forEach(item -> schema(item, checking));
@@ -93,7 +95,8 @@ final class SchemaWalk {
                 + "' points outside the schema. Embed its target under $defs.");
       }
     } else if (reference.startsWith("#/") && ids.size() <= 1) {
-      // with several resources inside, a pointer may count from any of them
+      // With several embedded resources, a pointer may be relative to any of them, so it is not
+      // checked.
       boolean found;
       try {
         String pointer =

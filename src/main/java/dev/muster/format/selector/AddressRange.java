@@ -5,19 +5,20 @@ import java.net.UnknownHostException;
 import java.util.regex.Pattern;
 
 /**
- * Addresses that begin with the same bits, as CIDR writes them: {@code 10.0.0.0/8}.
+ * An IP address range in CIDR notation, such as {@code 10.0.0.0/8}.
  *
- * @param network the address that they begin as; the bits behind the prefix are 0
+ * @param network the network address, with all host bits zero
  */
 public record AddressRange(InetAddress network, int prefixLength) {
-  // Keeps host names out, which InetAddress would look up, and zones, which are local to a node.
+  // Excludes host names, which InetAddress would resolve, and IPv6 zones, which are local to a
+  // node.
   private static final Pattern LITERAL =
       Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9A-Fa-f:]*:[0-9A-Fa-f:.]*");
 
   /**
-   * Reads a range, or a single address.
+   * Parses a CIDR range or a single address.
    *
-   * @throws IllegalArgumentException saying what is wrong
+   * @throws IllegalArgumentException if the text is malformed
    */
   public static AddressRange parse(String text) {
     int slash = text.indexOf('/');
@@ -52,7 +53,7 @@ public record AddressRange(InetAddress network, int prefixLength) {
     }
   }
 
-  /** An address that is written in numbers; nothing is looked up. */
+  /** Parses an IP literal without a DNS lookup. */
   public static InetAddress literal(String text) throws UnknownHostException {
     if (!LITERAL.matcher(text).matches()) {
       throw new UnknownHostException(text);
@@ -60,12 +61,11 @@ public record AddressRange(InetAddress network, int prefixLength) {
     return InetAddress.getByName(text);
   }
 
-  /** Whether a text is an address in numbers, as far as its form goes. */
+  /** Returns whether the text has the syntax of an IP literal. */
   public static boolean isLiteral(String text) {
     return LITERAL.matcher(text).matches();
   }
 
-  /** Whether an address begins so. */
   public boolean contains(InetAddress address) {
     byte[] ours = network.getAddress();
     byte[] theirs = address.getAddress();
@@ -89,7 +89,7 @@ public record AddressRange(InetAddress network, int prefixLength) {
     return InetAddress.getByAddress(bytes);
   }
 
-  /** Of one byte, of which this many of the first bits count. */
+  /** Returns a byte mask with the given number of leading one bits. */
   private static int mask(int bits) {
     return bits >= 8 ? 0xff : bits <= 0 ? 0 : 0xff << (8 - bits) & 0xff;
   }

@@ -5,14 +5,14 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** One demand of a selector on one label. */
+/** A selector's requirement on one label. */
 sealed interface Demand {
-  /** Texts that need no quotes. */
+  /** Matches text that needs no quotes. */
   Pattern WORD = Pattern.compile("[A-Za-z0-9_./@:+-]+");
 
   boolean isMetBy(Labels labels);
 
-  /** {@code name}: there is such a label; {@code !name}: there is none. */
+  /** {@code name} requires the label to exist, and {@code !name} requires it to be absent. */
   record Presence(String label, boolean wanted) implements Demand {
     @Override
     public boolean isMetBy(Labels labels) {
@@ -26,8 +26,8 @@ sealed interface Demand {
   }
 
   /**
-   * {@code name in (a, b)}, {@code name = a}; {@code name notin (a, b)}, {@code name != a}, which
-   * are met by the lack of the label as well.
+   * {@code name in (a, b)} or {@code name = a}. The negations {@code notin} and {@code !=} also
+   * match if the label is absent.
    */
   record Membership(String label, SortedSet<String> values, boolean wanted) implements Demand {
     public Membership {
@@ -52,10 +52,8 @@ sealed interface Demand {
   }
 
   /**
-   * {@code name > 5}, {@code name >= 1.10.2} and so on: never met by what is neither a decimal
-   * number nor a version. The label {@code version} is always compared as a version.
-   *
-   * @param sign what is between the two
+   * {@code name > 5}, {@code name >= 1.10.2} and so on. Only decimal numbers and versions can
+   * match. The label {@code version} is always compared as a version.
    */
   record Comparison(String label, String sign, Quantity bound) implements Demand {
     @Override

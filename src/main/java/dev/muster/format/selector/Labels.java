@@ -3,10 +3,10 @@ package dev.muster.format.selector;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a selector looks at: texts by name. */
+/** The labels that a selector is evaluated against. */
 @FunctionalInterface
 public interface Labels {
-  /** The value of a label; nothing if there is no such label. */
+  /** Returns the label's value, or null if it is absent. */
   @Nullable String get(String name);
 
   static Labels of(Map<String, String> labels) {

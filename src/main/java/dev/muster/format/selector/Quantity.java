@@ -5,19 +5,19 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What labels are compared by: a decimal number such as {@code -0.5}, or a version such as {@code
- * 1.10.2}, which is told by its second dot. If one of two is a version, both are compared part by
- * part: {@code 1.9.0 < 1.10}.
+ * A comparable label value: a decimal number such as {@code -0.5}, or a version with at least two
+ * dots such as {@code 1.10.2}. If either side is a version, both are compared part by part: {@code
+ * 1.9.0 < 1.10}.
  */
 record Quantity(String text) implements Comparable<Quantity> {
-  /** No label that is longer is one: the time to read it grows with its length. */
+  /** Longer values are not quantities, which bounds the cost of parsing. */
   private static final int LENGTH_MAX = 32;
 
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]+(\\.[0-9]+)?");
   private static final Pattern VERSION = Pattern.compile("[0-9]+(\\.[0-9]+){2,}");
   private static final Pattern DOT = Pattern.compile("\\.");
 
-  /** Nothing if the text is neither. */
+  /** Returns null if the text is neither a number nor a version. */
   static @Nullable Quantity of(String text) {
     return text.length() <= LENGTH_MAX
             && (NUMBER.matcher(text).matches() || VERSION.matcher(text).matches())
@@ -25,7 +25,7 @@ record Quantity(String text) implements Comparable<Quantity> {
         : null;
   }
 
-  /** By their amounts: {@code 1.0} and {@code 1} are two texts for the same. */
+  /** Compares by value, so {@code 1.0} and {@code 1} are equal. */
   @Override
   public int compareTo(Quantity other) {
     if (isNumber() && other.isNumber()) {
@@ -37,7 +37,7 @@ record Quantity(String text) implements Comparable<Quantity> {
   /** Compares part by part even if both have a single dot, so that {@code 1.9 < 1.10}. */
   int compareAsVersion(Quantity other) {
     if (text.startsWith("-") != other.text.startsWith("-")) {
-      return text.startsWith("-") ? -1 : 1; // no version has a sign
+      return text.startsWith("-") ? -1 : 1; // A negative number is less than any version.
     }
     String[] mine = DOT.split(text);
     String[] theirs = DOT.split(other.text);

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Picks by labels: all of its demands must be met. The language is that of Kubernetes' label
- * selectors ("set-based requirements"), which operators know: {@code zone in (a, b), version != 1,
- * canary, !legacy, weight > 5}. Values that are no plain word are written in quotes. Immutable.
+ * An immutable label selector, which matches if all of its requirements do. The syntax is that of
+ * Kubernetes' set-based selectors: {@code zone in (a, b), version != 1, canary, !legacy, weight >
+ * 5}. Values with special characters must be quoted.
  */
 public final class Selector {
   public static final int LENGTH_MAX = 2_048;
@@ -21,21 +21,20 @@ public final class Selector {
     this.demands = List.copyOf(demands);
   }
 
-  /** Picks everything. */
+  /** Returns the selector that matches everything. */
   public static Selector all() {
     return ALL;
   }
 
   /**
-   * Reads an expression; an empty one picks everything.
+   * Parses an expression. An empty one matches everything.
    *
-   * @throws SelectorException saying what is wrong, and where
+   * @throws SelectorException with the position of the syntax error
    */
   public static Selector parse(String text) {
     return new SelectorParser(text).parse();
   }
 
-  /** Whether all demands are met. */
   public boolean matches(Labels labels) {
     for (Demand demand : demands) {
       if (!demand.isMetBy(labels)) {
@@ -49,7 +48,9 @@ public final class Selector {
     return demands.isEmpty();
   }
 
-  /** One spelling for all expressions that say the same in the same order; it can be parsed. */
+  /**
+   * Returns the canonical form, which can be parsed again. The order of requirements is preserved.
+   */
   @Override
   public String toString() {
     return demands.stream().map(Demand::toString).collect(Collectors.joining(","));

@@ -1,6 +1,6 @@
 package dev.muster.format.selector;
 
-/** An expression that is none; the message says what is wrong, where, and what would be right. */
+/** Thrown for a malformed selector. The message gives the position and the expected syntax. */
 public final class SelectorException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 
@@ -11,7 +11,7 @@ public final class SelectorException extends IllegalArgumentException {
     this.position = position;
   }
 
-  /** Where, from 0 on. */
+  /** Returns the 0-based offset of the error. */
   public int position() {
     return position;
   }

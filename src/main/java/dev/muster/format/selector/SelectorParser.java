@@ -18,7 +18,7 @@ import java.util.TreeSet;
  * </pre>
  */
 final class SelectorParser {
-  /** What begins with another one is looked for first. */
+  /** Longer operators come first, so that {@code >} does not shadow {@code >=}. */
   private static final List<String> COMPARISONS = List.of(">=", "<=", ">", "<");
 
   private final String text;
@@ -157,7 +157,7 @@ final class SelectorParser {
     throw new SelectorException(start, "a quote is opened here and never closed");
   }
 
-  /** Takes a word that stands alone, not the beginning of another one. */
+  /** Consumes a keyword, unless it is only the prefix of a longer word. */
   private boolean takeWord(String word) {
     skipSpace();
     int end = at + word.length();

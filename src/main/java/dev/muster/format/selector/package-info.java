@@ -1,7 +1,4 @@
-/**
- * Expressions over labels, which pick instances of a service, or clients that a rollout reaches:
- * one language for all.
- */
+/** Label selectors, which choose both service instances and the clients of a rollout. */
 @NullMarked
 package dev.muster.format.selector;
 

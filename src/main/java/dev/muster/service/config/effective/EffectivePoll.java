@@ -117,7 +117,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
       Layers layers = configs.layersAtOnce(state, query.client(), this);
       return layers == null || !layers.withheld().isEmpty() ? null : observation(state, layers);
     } catch (MusterException e) {
-      return null; // A worker finds out whether a canary is the cause.
+      return null; // Retries on a worker, which checks whether a canary is the cause.
     }
   }
 
@@ -184,8 +184,8 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
   }
 
   /**
-   * Reports the canaries that break the configuration, because the client never gets to apply them:
-   * those that fail alone, or else all of them.
+   * Reports the canaries that break the configuration on behalf of the client, which never receives
+   * them. Reports those that fail on their own, or all of them if only the combination fails.
    */
   private void reportCanaries(State state, ErrorCode code) {
     if (!tracked || canaries.isEmpty() || failsWith(state, null)) {
@@ -233,7 +233,7 @@ final class EffectivePoll<R> implements StateQuery<Resolved<R>>, Viewer {
     subscription = Subscription.NONE; // An evaluation that is still running must not subscribe.
   }
 
-  /** A caller that gets the canary of at most one item. */
+  /** A viewer that receives the canary of at most one item. */
   private record OneCanary(Viewer caller, @Nullable String canary) implements Viewer {
     @Override
     public boolean mayReveal(String item) {

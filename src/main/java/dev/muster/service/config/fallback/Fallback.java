@@ -4,11 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Candidate items, of which the first that exists applies.
+ * A list of candidate items. The first one that exists applies.
  *
- * @param pointer an item whose content names the candidates' folder; null if their names are
- *     complete. If it is missing, no candidate applies.
- * @param ignoresCase whether a name that does not exist may match in another case
+ * @param pointer an item whose content names the candidates' folder, or null if their names are
+ *     complete. If that item is missing, no candidate applies.
+ * @param ignoresCase whether to match case-insensitively if the exact name does not exist
  */
 public record Fallback(List<String> candidates, @Nullable String pointer, boolean ignoresCase) {
   public Fallback {

@@ -60,7 +60,7 @@ public class FallbackService {
   /** The decrypted content that the caller should run, which may be a canary. */
   public record SelectedItem(String name, long revision, Content content) {}
 
-  /** Fallbacks, and the version of them that the caller has. */
+  /** The fallbacks that a caller watches, and the version that it already has. */
   public record Watch(List<Fallback> fallbacks, long version) {}
 
   /**

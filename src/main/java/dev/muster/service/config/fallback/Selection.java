@@ -21,7 +21,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The items that some fallbacks select in one state. It is the same for every caller. */
+/**
+ * The items that a list of fallbacks selects in one state. The result is the same for every caller.
+ */
 final class Selection {
   private final State state;
   private final String namespace;
@@ -58,7 +60,7 @@ final class Selection {
     return fingerprint.toString();
   }
 
-  /** Returns an item that the caller would have to be allowed to read, or null if there is none. */
+  /** Returns an item that the caller needs but may not read, or null if access is allowed. */
   @Nullable String deniedTo(Call call) {
     Predicate<String> denied = item -> !call.may(Verb.READ, Addresses.item(namespace, item));
     // A caller who may read no candidate must not learn which of them exist.
@@ -86,7 +88,7 @@ final class Selection {
     }
   }
 
-  /** Respells each segment of a name that exists only in another case. */
+  /** Returns the name as it is stored, matching each missing segment case-insensitively. */
   private String storedName(String item) {
     String[] segments = item.split("/", -1);
     Node folder = state.tree().find(NamespaceNodes.configs(namespace));
@@ -104,7 +106,10 @@ final class Selection {
     return String.join("/", segments);
   }
 
-  /** Extends a spelling by one character at a time, so that a large folder is never scanned. */
+  /**
+   * Finds a child case-insensitively by extending a prefix one char at a time, so that a large
+   * folder is never scanned.
+   */
   private static @Nullable String findIgnoringCase(
       NavigableMap<String, Node> children, String name, String spelled) {
     String first = children.ceilingKey(spelled);
@@ -150,7 +155,10 @@ final class Selection {
     return Configs.asItem(lookUp(Configs.path(namespace, item)));
   }
 
-  /** Finds a node. The deletion of a missing one is recorded in its nearest ancestor. */
+  /**
+   * Finds a node and updates the version. For a missing node it uses the nearest ancestor, which
+   * records the deletion.
+   */
   private @Nullable Node lookUp(Path path) {
     Node node = state.tree().find(path);
     Node nearest = node;

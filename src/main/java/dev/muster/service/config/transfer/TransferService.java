@@ -114,7 +114,7 @@ public class TransferService {
   /**
    * Imports a bundle for a service that has already authorized the call. May block.
    *
-   * @param version what a dry run returns, and what the expected version is compared with
+   * @param version the version that a dry run returns and that the expected version must match
    * @param prepare runs after validation and before the first write
    */
   public Uni<Versioned<Transfer>> apply(

@@ -49,7 +49,7 @@ public record EffectiveParams(
           "([A-Za-z0-9][A-Za-z0-9._/-]{0,%1$d})=([^,\\p{Cntrl}]{0,%2$d})"
               .formatted(EffectiveLimits.NAME_CHARS_MAX - 1, EffectiveLimits.NAME_CHARS_MAX));
 
-  /** Returns whether the format includes origins. No other can say that a secret was left out. */
+  /** Returns whether the format includes origins. Only that format can report a withheld secret. */
   boolean detailed() {
     return as.equals("json");
   }

@@ -16,10 +16,10 @@ public record PreviewBody(
     @Nullable Boolean appNamedLayers) {
 
   /**
-   * A change of an item.
+   * A change to an item.
    *
-   * @param contentType as of a PUT: absent for what the name stands for
-   * @param content what it would hold; absent if it would be deleted
+   * @param contentType as in a PUT; null to infer it from the name
+   * @param content the new content; null if the item is deleted
    */
   public record ItemChange(
       String item,
@@ -28,9 +28,9 @@ public record PreviewBody(
       @Nullable Boolean delete) {}
 
   /**
-   * The changes.
+   * Converts the changes to edits, without validating their content.
    *
-   * @throws MusterException if they are not well-formed; their contents are not looked at
+   * @throws MusterException if a change is malformed
    */
   public List<Preview.Edit> edits() {
     if (changes == null && appNamedLayers != null) {
