@@ -13,17 +13,21 @@ import java.util.regex.Pattern;
 /**
  * Flattens a structured document into properties, by the rules of Spring Boot's YAML loader.
  *
- * <ul> <li>Names are joined by dots: {@code server: {port: 1}} is {@code server.port}. <li>Sequence
- * elements are indexed in brackets: {@code hosts[0]}, {@code hosts[0].name}, {@code matrix[0][1]},
- * and {@code [0]} if the root is a sequence. <li>A name in brackets is joined without a dot: {@code
- * m: {"[/a]": 1}} is {@code m[/a]}. <li>Dots in names are kept, so {@code server.port: 1} is also
- * {@code server.port}. If two spellings produce the same key, the later one wins. <li>Null and
- * empty collections have the value {@code ""} and differ in their {@link Kind}. <li>Scalars become
- * text. Strings lose their quotes. Integers are decimal, but keep leading zeros in YAML. Other
- * numbers stay as written, except that TOML and HOCON use Java's notation. <li>A scalar root has
- * the key {@code ""}. A null or empty root has no properties. <li>In XML, the root element is the
- * first name, attributes are {@code @name}, text next to attributes or children is {@code #text},
- * and a repeated element is a sequence. </ul>
+ * <ul>
+ *   <li>Names are joined by dots: {@code server: {port: 1}} is {@code server.port}.
+ *   <li>Sequence elements are indexed in brackets: {@code hosts[0]}, {@code hosts[0].name}, {@code
+ *       matrix[0][1]}, and {@code [0]} if the root is a sequence.
+ *   <li>A name in brackets is joined without a dot: {@code m: {"[/a]": 1}} is {@code m[/a]}.
+ *   <li>Dots in names are kept, so {@code server.port: 1} is also {@code server.port}. If two
+ *       spellings produce the same key, the later one wins.
+ *   <li>Null and empty collections have the value {@code ""} and differ in their {@link Kind}.
+ *   <li>Scalars become text. Strings lose their quotes. Integers are decimal, but keep leading
+ *       zeros in YAML. Other numbers stay as written, except that TOML and HOCON use Java's
+ *       notation.
+ *   <li>A scalar root has the key {@code ""}. A null or empty root has no properties.
+ *   <li>In XML, the root element is the first name, attributes are {@code @name}, text next to
+ *       attributes or children is {@code #text}, and a repeated element is a sequence.
+ * </ul>
  *
  * <p>A property has the line of its name, or of the element in a sequence. A value from a YAML
  * alias or merge key has the line of the name that uses the alias, while its members keep the lines

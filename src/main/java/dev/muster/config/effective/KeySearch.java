@@ -113,7 +113,6 @@ public final class KeySearch {
     } while (page.more());
   }
 
-
   /** Returns the keys with a prefix in sorted order, starting after the given key. */
   public Page page(String prefix, String after, int limit) {
     SortedMap<String, List<String>> found = new TreeMap<>();
@@ -139,7 +138,6 @@ public final class KeySearch {
     boolean more = keys.size() > limit;
     return new Page(more ? keys.subList(0, limit) : keys, more, truncated);
   }
-
 
   /** Finds a key's definitions and everything that depends on it. */
   public Uses uses(String key) {

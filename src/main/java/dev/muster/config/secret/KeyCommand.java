@@ -96,7 +96,10 @@ public final class KeyCommand {
                 .array();
         String line = ask("wrap", id, Base64.getEncoder().encodeToString(clear));
         byte[] wrapped = line.getBytes(StandardCharsets.US_ASCII);
-        if (!Arrays.equals(dataKey, unwrap(wrapped, context))) { // Verifies the round trip before the key encrypts anything.
+        if (!Arrays.equals(
+            dataKey,
+            unwrap(
+                wrapped, context))) { // Verifies the round trip before the key encrypts anything.
           throw failure(id, "did not return the original key after wrap and unwrap");
         }
         return wrapped;

@@ -119,7 +119,10 @@ public final class KeyRing implements MasterKeys {
     try {
       key = Base64.getDecoder().decode(said);
     } catch (IllegalArgumentException malformed) {
-      throw new IllegalArgumentException("Key '" + id + "' is not valid base64."); // The cause is dropped because it could quote the key.
+      throw new IllegalArgumentException(
+          "Key '"
+              + id
+              + "' is not valid base64."); // The cause is dropped because it could quote the key.
     }
     if (key.length != Aes.KEY_BYTES) {
       throw new IllegalArgumentException(

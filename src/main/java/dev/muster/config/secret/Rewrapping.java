@@ -120,7 +120,9 @@ public final class Rewrapping implements LeaderTask {
       if (underWay.isEmpty()) {
         tell("cannot rewrap data keys: " + String.join(" ", lacking));
       } else {
-        told = null; // Logs completion again later, because another node may still create a key with the old master key.
+        told =
+            null; // Logs completion again later, because another node may still create a key with
+                  // the old master key.
       }
     } catch (RuntimeException failed) { // For example, the key service is unreachable.
       LOG.errorf(failed, "Secrets: failed to rewrap data keys; retrying");

@@ -73,7 +73,6 @@ record Manifest(int muster, String namespace, long revision, List<Item> items) {
     }
   }
 
-
   static Manifest read(String file, byte[] json) {
     if (json.length > TransferLimits.MANIFEST_BYTES_MAX) {
       throw new TransferException(

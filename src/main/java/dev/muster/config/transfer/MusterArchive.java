@@ -65,7 +65,10 @@ public final class MusterArchive {
   private static void demandReadable(Bundle bundle) {
     long bytes = 0;
     for (Bundle.Item item : bundle.items().values()) {
-      bytes += item.content().data().length() + item.name().length() + 512L; // Allows 512 bytes for the manifest entry.
+      bytes +=
+          item.content().data().length()
+              + item.name().length()
+              + 512L; // Allows 512 bytes for the manifest entry.
     }
     if (bytes > TransferLimits.CONTENTS_BYTES_MAX
         || bundle.items().size() >= TransferLimits.FILES_MAX) {

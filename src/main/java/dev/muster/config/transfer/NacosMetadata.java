@@ -85,7 +85,6 @@ final class NacosMetadata {
     return new String(content, StandardCharsets.UTF_8);
   }
 
-
   private void readOld(String text) {
     text.lines()
         .filter(line -> !line.isBlank())
@@ -100,7 +99,6 @@ final class NacosMetadata {
                   line.substring(0, end), line.substring(end + OLD_APPLICATION.length()));
             });
   }
-
 
   private void readYaml(String text) {
     try {

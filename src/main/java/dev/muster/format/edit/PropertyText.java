@@ -32,7 +32,6 @@ public final class PropertyText {
 
   private PropertyText() {}
 
-
   /** Writes a properties file. Non-ASCII chars are escaped, so that it loads in any charset. */
   public static byte[] properties(SortedMap<String, Property> properties) {
     StringBuilder out = new StringBuilder();
@@ -62,7 +61,6 @@ public final class PropertyText {
     }
   }
 
-
   /** Writes a flat JSON object with string values. */
   public static byte[] json(SortedMap<String, Property> properties) {
     StringBuilder out = new StringBuilder("{");
@@ -76,7 +74,6 @@ public final class PropertyText {
         .toString()
         .getBytes(StandardCharsets.UTF_8);
   }
-
 
   /** Writes nested YAML. If a key has both a value and children, the children keep dotted names. */
   public static byte[] yaml(SortedMap<String, Property> properties) {

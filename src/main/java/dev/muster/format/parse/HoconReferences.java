@@ -152,7 +152,6 @@ final class HoconReferences {
     return ConfigValueFactory.fromAnyRef(OPEN + "" + (meanings.size() - 1) + CLOSE, "item");
   }
 
-
   private boolean isUndefined(Reference reference) {
     return undefined.contains(reference.path());
   }
@@ -220,7 +219,6 @@ final class HoconReferences {
   private static List<String> names(String key) {
     return List.of(key.split(HoconLeaves.BETWEEN, -1));
   }
-
 
   static boolean isMarked(String text) {
     return text.indexOf(OPEN) >= 0;

@@ -25,11 +25,14 @@ import java.util.Set;
  * A compiled JSON Schema that validates JSON, YAML, TOML, HOCON and properties. The dialect is
  * 2020-12, unless {@code $schema} names 2019-09, draft-07, draft-06 or draft-04.
  *
- * <ul> <li>Properties are nested first: {@code a.b[0]=1} is validated as {@code {"a":{"b":["1"]}}}.
- * A string is converted to a number or boolean only where the schema requires one. <li>TOML dates
- * and times and unresolved HOCON substitutions are strings. <li>Nothing is fetched: references must
- * point into the schema itself. <li>Patterns use RE2, which runs in linear time and has no
- * look-ahead or back references. <li>{@code format} is only an annotation, as in 2020-12. </ul>
+ * <ul>
+ *   <li>Properties are nested first: {@code a.b[0]=1} is validated as {@code {"a":{"b":["1"]}}}. A
+ *       string is converted to a number or boolean only where the schema requires one.
+ *   <li>TOML dates and times and unresolved HOCON substitutions are strings.
+ *   <li>Nothing is fetched: references must point into the schema itself.
+ *   <li>Patterns use RE2, which runs in linear time and has no look-ahead or back references.
+ *   <li>{@code format} is only an annotation, as in 2020-12.
+ * </ul>
  *
  * <p>Instances are immutable and thread-safe. Cache them, because compiling costs more than
  * validating.
