@@ -2,6 +2,7 @@ package dev.muster.config.transfer;
 
 import dev.muster.config.Outcome;
 import dev.muster.config.item.Configs;
+import dev.muster.config.item.ItemWriter;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.error.ErrorCode;
@@ -28,9 +29,9 @@ public class Transfers {
   /** The number of concurrent writes, which Raft batches into shared log entries. */
   private static final int UNDER_WAY_MAX = 32;
 
-  private final Configs configs;
+  private final ItemWriter configs;
 
-  Transfers(Configs configs) {
+  Transfers(ItemWriter configs) {
     this.configs = configs;
   }
 
@@ -91,7 +92,7 @@ public class Transfers {
       if (refused == null) {
         return null;
       }
-      boolean isMalformed = refused.reason() == Outcome.Reason.INVALID_CONTENT;
+      boolean isMalformed = refused.code() == ErrorCode.INVALID_CONTENT;
       return refused.detail()
           + (isMalformed && InvalidFiles.mayReplace(step.before()) ? InvalidFiles.KEEP_HINT : "");
     } catch (MusterException invalid) {

@@ -1,5 +1,6 @@
 package dev.muster.service.backup;
 
+import dev.muster.config.schema.SchemaWriter;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.schema.Schemas.Schema;
 import dev.muster.config.transfer.Plan;
@@ -26,12 +27,12 @@ final class SettingsRestore {
   record Step(String description, Runnable write) {}
 
   private final ReplicatedStore store;
-  private final Schemas schemas;
+  private final SchemaWriter schemas;
   private final String namespace;
 
   SettingsRestore(ReplicatedStore store, String namespace) {
     this.store = store;
-    this.schemas = new Schemas(store);
+    this.schemas = new SchemaWriter(store);
     this.namespace = namespace;
   }
 

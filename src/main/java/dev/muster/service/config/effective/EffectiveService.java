@@ -13,8 +13,8 @@ import dev.muster.config.effective.Layers;
 import dev.muster.config.effective.Preview;
 import dev.muster.config.effective.SpringEnvironment;
 import dev.muster.config.effective.Viewer;
-import dev.muster.config.item.Configs;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.ItemWriter;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
@@ -48,13 +48,16 @@ import org.jspecify.annotations.Nullable;
 /** Merges the items that apply to an application. */
 @Singleton
 public class EffectiveService {
-  private final Configs items;
+  private final ItemWriter items;
   private final EffectiveConfigs configs;
   private final BlockingQueries queries;
   private final DeliveryTracker tracker;
 
   EffectiveService(
-      Configs items, EffectiveConfigs configs, BlockingQueries queries, DeliveryTracker tracker) {
+      ItemWriter items,
+      EffectiveConfigs configs,
+      BlockingQueries queries,
+      DeliveryTracker tracker) {
     this.items = items;
     this.configs = configs;
     this.queries = queries;
