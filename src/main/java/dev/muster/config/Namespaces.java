@@ -7,6 +7,7 @@ import static dev.muster.store.namespace.NamespaceNodes.coordination;
 import static dev.muster.store.namespace.NamespaceNodes.path;
 import static dev.muster.store.namespace.NamespaceNodes.services;
 
+import dev.muster.config.Outcome.Refused;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Retention;
 import dev.muster.config.item.Preconditions;
@@ -15,9 +16,9 @@ import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.DataKeys;
+import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Life;
 import dev.muster.store.core.Limits;
@@ -169,23 +170,18 @@ public class Namespaces {
     return Writes.run(store, state -> put(state, name, wish, precondition));
   }
 
-  private static Writes.Decision put(
-      State state, String name, Wish wish, Precondition precondition) {
+  private static PlannedWrite put(State state, String name, Wish wish, Precondition precondition) {
     Path path = path(name);
     Node present = state.tree().find(path);
     PSortedMap<String, String> attributes =
         wish.in(
             present == null ? withAppNamedLayers(TreePMap.empty(), true) : present.attributes());
-    Writes.@Nullable Decision refused =
-        Preconditions.check(precondition, "the namespace '" + name + "'", present);
-    if (refused != null) {
-      return refused;
-    }
+    Preconditions.check(precondition, "the namespace '" + name + "'", present);
     if (present == null) {
       Node remains = state.tree().find(Releases.of(name));
       if (remains != null) {
-        return Writes.refuse(
-            Outcome.Reason.NAMESPACE_NOT_GONE,
+        throw new Refused(
+            ErrorCode.NAMESPACE_NOT_GONE,
             "The history of the deleted namespace '%s' is still being removed (%d nodes left). Retry in a few seconds."
                 .formatted(name, remains.subtreeNodes()),
             remains.subtreeNodes());
@@ -203,8 +199,8 @@ public class Namespaces {
           guards.add(new Guard.Unchanged(branch, state.revision()));
           changes.add(new Change.Delete(branch));
         } else {
-          return Writes.refuse(
-              Outcome.Reason.NAMESPACE_NOT_GONE,
+          throw new Refused(
+              ErrorCode.NAMESPACE_NOT_GONE,
               branch
                   + " belongs to a ZooKeeper client, such as Kafka or Dubbo. Choose another name, or delete that node first.",
               foreign.subtreeNodes());
@@ -216,21 +212,13 @@ public class Namespaces {
       changes.add(new Change.Ensure(services(name), Life.persistent()));
       changes.add(new Change.Ensure(ALL, Life.persistent()));
       changes.add(new Change.Create(path, Bytes.EMPTY, attributes, Life.persistent(), false));
-      return new Writes.Decision.Submit(
-          new Command.Transact(guards, changes),
-          reply -> Preconditions.written(reply, Outcome.Effect.CREATED, null));
+      return PlannedWrite.put(guards, changes, Outcome.Effect.CREATED);
     }
-    boolean unchanged = present.attributes().equals(attributes);
-    List<Change> changes =
-        unchanged ? List.of() : List.of(new Change.SetAttributes(path, attributes));
-    return new Writes.Decision.Submit(
-        new Command.Transact(
-            List.of(new Guard.Modified(path, present.stat().modifiedRevision())), changes),
-        reply ->
-            Preconditions.written(
-                reply,
-                unchanged ? Outcome.Effect.UNCHANGED : Outcome.Effect.REPLACED,
-                present.stat()));
+    List<Guard> guards = List.of(new Guard.Modified(path, present.stat().modifiedRevision()));
+    return present.attributes().equals(attributes)
+        ? PlannedWrite.unchanged(guards, present)
+        : PlannedWrite.put(
+            guards, List.of(new Change.SetAttributes(path, attributes)), Outcome.Effect.REPLACED);
   }
 
   /**
@@ -246,22 +234,16 @@ public class Namespaces {
     return Writes.run(store, state -> delete(state, name, force, precondition));
   }
 
-  private static Writes.Decision delete(
+  private static PlannedWrite delete(
       State state, String name, boolean force, Precondition precondition) {
     Path path = path(name);
     Node present = state.tree().find(path);
     if (present == null) {
-      return unknown(name);
+      throw Refused.unknownNamespace(name);
     }
-    Writes.@Nullable Decision refused =
-        Preconditions.check(precondition, "the namespace '" + name + "'", present);
-    if (refused != null) {
-      return refused;
-    }
-    Outcome.@Nullable Refused ruledOut = ChangeRule.refusal(state, name);
-    if (ruledOut != null) {
-      return new Writes.Decision.Answer(ruledOut); // before what force would get around
-    }
+    Preconditions.check(precondition, "the namespace '" + name + "'", present);
+    // The change rule is checked first, because force does not override it.
+    Refused.throwIfPresent(ChangeRule.refusal(state, name));
     List<Change> changes = new ArrayList<>();
     for (Path branch : List.of(configs(name), services(name))) {
       Node node = state.tree().find(branch);
@@ -269,8 +251,8 @@ public class Namespaces {
         continue;
       }
       if (!force && !node.children().isEmpty()) {
-        return Writes.refuse(
-            Outcome.Reason.NAMESPACE_NOT_EMPTY,
+        throw new Refused(
+            ErrorCode.NAMESPACE_NOT_EMPTY,
             "Namespace '%s' is not empty: %s has %d nodes. Delete them first, or use ?force=true."
                 .formatted(name, branch, node.subtreeNodes() - 1),
             node.subtreeNodes() - 1);
@@ -279,16 +261,16 @@ public class Namespaces {
     }
     long restorable = children(state, Releases.of(name));
     if (!force && restorable > 0) {
-      return Writes.refuse(
-          Outcome.Reason.NAMESPACE_NOT_EMPTY,
+      throw new Refused(
+          ErrorCode.NAMESPACE_NOT_EMPTY,
           "Namespace '%s' has deleted items that can still be restored. Use ?force=true to delete their history too."
               .formatted(name),
           restorable);
     }
     long coordinated = placesInUse(state.tree().find(coordination(name)));
     if (!force && coordinated > 0) {
-      return Writes.refuse(
-          Outcome.Reason.NAMESPACE_NOT_EMPTY,
+      throw new Refused(
+          ErrorCode.NAMESPACE_NOT_EMPTY,
           "Namespace '%s' has %d locks, elections, counters or other coordination objects in use. Use ?force=true to delete them too."
               .formatted(name, coordinated),
           coordinated);
@@ -324,8 +306,7 @@ public class Namespaces {
       }
     }
     changes.add(new Change.Delete(path));
-    return new Writes.Decision.Submit(
-        new Command.Transact(guards, changes), Preconditions::deleted);
+    return PlannedWrite.deletion(guards, changes);
   }
 
   /** What was used a moment ago, and waits to be removed, is not in use. */
@@ -363,15 +344,5 @@ public class Namespaces {
   private static long nodes(State state, Path branch) {
     Node node = state.tree().find(branch);
     return node == null ? 0 : node.subtreeNodes();
-  }
-
-  public static Writes.Decision unknown(String name) {
-    return new Writes.Decision.Answer(none(name));
-  }
-
-  public static Outcome.Refused none(String name) {
-    return new Outcome.Refused(
-        Outcome.Reason.UNKNOWN_NAMESPACE,
-        "Namespace '" + name + "' does not exist. Create it first.");
   }
 }

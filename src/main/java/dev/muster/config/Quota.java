@@ -1,10 +1,12 @@
 package dev.muster.config;
 
+import dev.muster.config.Outcome.Refused;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.rollout.Rollouts;
 import dev.muster.config.schema.Schemas;
+import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
@@ -91,29 +93,20 @@ public record Quota(long itemsMax, long bytesMax) {
   }
 
   /**
-   * Looks whether there is room, and sees to it that there still is when something is published.
+   * Checks the quota and adds guards that enforce it at commit.
    *
-   * @param newItem whether it is one more
-   * @param guards of what is published
-   * @return why there is none
+   * @throws Refused if the namespace is full
    */
-  public static Outcome.@Nullable Refused demandRoom(
-      State state, String namespace, boolean newItem, List<Guard> guards) {
-    return demandRoom(state, namespace, newItem ? 1 : 0, guards);
-  }
-
-  /** As the method above, for several new items at once. */
-  public static Outcome.@Nullable Refused demandRoom(
-      State state, String namespace, int newItems, List<Guard> guards) {
+  public static void demandRoom(State state, String namespace, int newItems, List<Guard> guards) {
     Node node = NamespaceNodes.find(state, namespace);
     if (node == null) {
-      return null; // which other guards see to
+      return; // Another guard rejects a write to a missing namespace.
     }
     Quota quota = of(node);
     if (quota.bytesMax < Limits.DATA_BUDGET_BYTES_MAX) {
       long bytes = bytes(state, namespace);
       if (bytes >= quota.bytesMax) {
-        return full(
+        throw full(
             namespace,
             "bytesMax",
             bytes,
@@ -123,10 +116,12 @@ public record Quota(long itemsMax, long bytesMax) {
       }
       guards.add(new Guard.Lighter(branches(namespace), quota.bytesMax));
     }
-    return newItems == 0 ? null : demandPlace(state, namespace, newItems, quota.itemsMax, guards);
+    if (newItems > 0) {
+      demandPlace(state, namespace, newItems, quota.itemsMax, guards);
+    }
   }
 
-  private static Outcome.@Nullable Refused demandPlace(
+  private static void demandPlace(
       State state, String namespace, int newItems, long itemsMax, List<Guard> guards) {
     Path path = NamespaceNodes.configs(namespace);
     Node configs = state.tree().find(path);
@@ -135,7 +130,7 @@ public record Quota(long itemsMax, long bytesMax) {
     long items =
         configs == null || nodes + newItems - 1 <= itemsMax ? nodes - 1 : Configs.count(configs);
     if (items + newItems > itemsMax) {
-      return full(
+      throw full(
           namespace,
           "itemsMax",
           items,
@@ -146,13 +141,11 @@ public record Quota(long itemsMax, long bytesMax) {
       // Each item that others add meanwhile is a node more, at least.
       guards.add(new Guard.Fewer(path, nodes + itemsMax - items - newItems + 1));
     }
-    return null;
   }
 
-  private static Outcome.Refused full(
-      String namespace, String limit, long actual, long max, String what) {
-    return new Outcome.Refused(
-        Outcome.Reason.NAMESPACE_FULL,
+  private static Refused full(String namespace, String limit, long actual, long max, String what) {
+    return new Refused(
+        ErrorCode.NAMESPACE_FULL,
         "Namespace '%s' has reached its '%s' quota of %d. ".formatted(namespace, limit, max)
             + what.formatted(actual),
         actual,

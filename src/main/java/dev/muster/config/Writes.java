@@ -1,95 +1,118 @@
 package dev.muster.config;
 
+import dev.muster.config.Outcome.Refused;
 import dev.muster.config.review.ChangeRule;
+import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Command;
-import dev.muster.store.core.Refusal;
+import dev.muster.store.core.Guard;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ContentionException;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.RetryLoop;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Runs configuration writes in a {@link RetryLoop}, subject to the namespace's change rule. */
+/**
+ * Runs configuration writes in a {@link RetryLoop}, subject to the namespace's change rule.
+ *
+ * <p>A planner is a function from a state to a {@link PlannedWrite}. It runs again if a guard
+ * fails. It rejects a write by throwing {@link Refused}; the rejection is confirmed against a
+ * linearizable read and then returned as the result. Any other exception fails the future.
+ */
 public final class Writes {
   public static final int ATTEMPTS_MAX = 8;
 
   private Writes() {}
 
-  /** What to do, seen from one state. */
-  public sealed interface Decision {
-    /** Nothing: this is the answer. */
-    record Answer(Outcome outcome) implements Decision {}
+  /** What a planner decided. Exactly one field is set. */
+  private record Decision(@Nullable PlannedWrite write, @Nullable Refused rejection) {}
 
-    /**
-     * To submit this.
-     *
-     * @param outcome of a reply; absent if another attempt is needed
-     * @param backing what the rule of a namespace may demand of it
-     */
-    record Submit(
-        Command.Transact command,
-        Function<Reply, @Nullable Outcome> outcome,
-        ChangeRule.Backing backing)
-        implements Decision {
-      public Submit(Command.Transact command, Function<Reply, @Nullable Outcome> outcome) {
-        this(command, outcome, ChangeRule.Backing.NONE);
-      }
-    }
-  }
-
-  public static Decision refuse(Outcome.Reason reason, String detail) {
-    return refuse(reason, detail, -1);
-  }
-
-  static Decision refuse(Outcome.Reason reason, String detail, long actual) {
-    return new Decision.Answer(new Outcome.Refused(reason, detail, actual));
-  }
-
-  /** Refusals that another attempt would meet again; absent for those that are worth one. */
-  public static Outcome.@Nullable Refused lasting(Reply.Refused refused) {
-    Refusal why = refused.why();
-    if (why == Refusal.DATA_BUDGET) {
-      return new Outcome.Refused(Outcome.Reason.DATA_BUDGET, refused.detail(), refused.actual());
-    }
-    if (why == Refusal.SUBTREE_TOO_LARGE) {
-      return new Outcome.Refused(
-          Outcome.Reason.SUBTREE_TOO_LARGE, refused.detail(), refused.actual());
-    }
-    return null;
-  }
-
+  /** Runs a write whose planner is cheap enough for an event loop. */
   public static CompletableFuture<Outcome> run(
-      ReplicatedStore store, Function<State, Decision> decide) {
-    return run(
-        store, ATTEMPTS_MAX, state -> CompletableFuture.completedFuture(decide.apply(state)));
+      ReplicatedStore store, Function<State, PlannedWrite> planner) {
+    return runAsync(
+        store, ATTEMPTS_MAX, state -> CompletableFuture.completedFuture(planner.apply(state)));
   }
 
-  /** As {@link #run(ReplicatedStore, Function)}, of decisions that may take their time. */
-  public static CompletableFuture<Outcome> run(
-      ReplicatedStore store, int attemptsMax, Function<State, CompletableFuture<Decision>> decide) {
-    Function<State, CompletableFuture<Decision>> checked =
-        state -> decide.apply(state).thenApply(decision -> ChangeRule.enforce(state, decision));
+  /** Runs a write whose planner needs a worker thread, because it parses or encrypts. */
+  public static CompletableFuture<Outcome> runOnWorker(
+      ReplicatedStore store, int attemptsMax, Function<State, PlannedWrite> planner) {
+    return runAsync(
+        store, attemptsMax, state -> ParseExecutor.run(true, () -> planner.apply(state)));
+  }
+
+  /** Runs a write whose planner chooses its own thread. */
+  public static CompletableFuture<Outcome> runAsync(
+      ReplicatedStore store,
+      int attemptsMax,
+      Function<State, CompletableFuture<PlannedWrite>> planner) {
     return RetryLoop.<@Nullable Outcome>repeat(
-            attemptsMax, () -> attempt(store, checked), Objects::isNull)
+            attemptsMax, () -> attempt(store, planner), Objects::isNull)
         .thenApply(
-            outcome ->
-                outcome != null
-                    ? outcome
-                    : new Outcome.Refused(
-                        Outcome.Reason.CONTENTION, ContentionException.message(attemptsMax)));
+            result ->
+                result != null
+                    ? result
+                    : new Refused(ErrorCode.CONTENTION, ContentionException.message(attemptsMax)));
   }
 
+  /** Plans and submits the write once. Completes with null if another attempt is needed. */
   private static CompletableFuture<@Nullable Outcome> attempt(
-      ReplicatedStore store, Function<State, CompletableFuture<Decision>> decide) {
-    return RetryLoop.decide(store, decide, Decision.Submit.class::isInstance)
-        .thenCompose(
-            decision ->
-                decision instanceof Decision.Submit submit
-                    ? store.submit(submit.command()).thenApply(submit.outcome())
-                    : CompletableFuture.completedFuture(((Decision.Answer) decision).outcome()));
+      ReplicatedStore store, Function<State, CompletableFuture<PlannedWrite>> planner) {
+    return RetryLoop.decide(
+            store, state -> decide(state, planner), decision -> decision.write != null)
+        .thenCompose(decision -> submit(store, decision));
+  }
+
+  private static CompletableFuture<Decision> decide(
+      State state, Function<State, CompletableFuture<PlannedWrite>> planner) {
+    try {
+      return planner
+          .apply(state)
+          .thenApply(write -> new Decision(enforceRules(state, write), null))
+          .exceptionallyCompose(
+              failure ->
+                  failure.getCause() instanceof Refused rejection
+                      ? CompletableFuture.completedFuture(new Decision(null, rejection))
+                      : CompletableFuture.failedFuture(failure));
+    } catch (Refused rejection) {
+      return CompletableFuture.completedFuture(new Decision(null, rejection));
+    }
+  }
+
+  private static PlannedWrite enforceRules(State state, PlannedWrite write) {
+    List<Guard> guards = new ArrayList<>(write.guards());
+    guards.addAll(ChangeRule.enforce(state, write.changes(), write.backing()));
+    return new PlannedWrite(guards, write.changes(), write.toResult(), write.backing());
+  }
+
+  private static CompletableFuture<@Nullable Outcome> submit(
+      ReplicatedStore store, Decision decision) {
+    PlannedWrite write = decision.write;
+    if (write == null) {
+      return CompletableFuture.completedFuture(decision.rejection);
+    }
+    return store
+        .submit(new Command.Transact(write.guards(), write.changes()))
+        .thenApply(
+            reply ->
+                reply instanceof Reply.Refused rejected
+                    ? permanentRejection(rejected)
+                    : write.toResult().apply((Reply.Done) reply));
+  }
+
+  /** Converts a rejection by the store, or returns null if another attempt may succeed. */
+  private static @Nullable Refused permanentRejection(Reply.Refused reply) {
+    return switch (reply.why()) {
+      case DATA_BUDGET ->
+          new Refused(ErrorCode.DATA_BUDGET_EXCEEDED, reply.detail(), reply.actual());
+      case SUBTREE_TOO_LARGE ->
+          new Refused(ErrorCode.SUBTREE_TOO_LARGE, reply.detail(), reply.actual());
+      default -> null;
+    };
   }
 }

@@ -5,8 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.history.Retention;
-import dev.muster.config.item.Configs;
+import dev.muster.config.item.ItemWriter;
 import dev.muster.config.item.Publication;
+import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.Precondition;
@@ -22,7 +23,7 @@ class QuotaTest {
 
   private final LocalStore store = new LocalStore();
   private final Namespaces namespaces = new Namespaces(store);
-  private final Configs configs = new Configs(store);
+  private final ItemWriter configs = new ItemWriter(store);
 
   @AfterEach
   void close() {
@@ -45,8 +46,8 @@ class QuotaTest {
 
   private static void full(String limit, Outcome outcome) {
     Outcome.Refused refused = assertInstanceOf(Outcome.Refused.class, outcome);
-    assertEquals(Outcome.Reason.NAMESPACE_FULL, refused.reason());
-    assertEquals(limit, refused.facts().get("limit"));
+    assertEquals(ErrorCode.NAMESPACE_FULL, refused.code());
+    assertEquals(limit, refused.member("limit"));
   }
 
   @Test

@@ -11,13 +11,17 @@ import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.ItemWriter;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
+import dev.muster.config.rollout.RolloutWriter;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.schema.SchemaWriter;
 import dev.muster.config.schema.Schemas;
+import dev.muster.error.ErrorCode;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -55,10 +59,10 @@ class RacesTest {
   private final Deque<Runnable> inBetween = new ArrayDeque<>();
   private final ReplicatedStore slow = OvertakenStore.over(store, inBetween);
 
-  private final Configs configs = new Configs(store);
-  private final Configs slowConfigs = new Configs(slow);
+  private final ItemWriter configs = new ItemWriter(store);
+  private final ItemWriter slowConfigs = new ItemWriter(slow);
   private final Namespaces namespaces = new Namespaces(store);
-  private final Schemas schemas = new Schemas(store);
+  private final SchemaWriter schemas = new SchemaWriter(store);
 
   @BeforeEach
   void namespace() {
@@ -92,7 +96,7 @@ class RacesTest {
     Content first = new Content("text/plain", Bytes.utf8(content));
     RolloutPlan plan = RolloutPlan.of(some, RolloutSteps.NONE, 0);
     Outcome begun =
-        new Rollouts(store).put("n", "x", first, plan, 0, Publication.ANONYMOUS, NONE).join();
+        new RolloutWriter(store).put("n", "x", first, plan, 0, Publication.ANONYMOUS, NONE).join();
     assertInstanceOf(Outcome.Written.class, begun);
   }
 
@@ -106,9 +110,8 @@ class RacesTest {
               ? put(slowConfigs, "x", "3")
               : slowConfigs.delete("n", "x", Publication.ANONYMOUS, NONE).join();
       assertEquals(
-          Outcome.Reason.ROLLOUT_UNDER_WAY,
-          assertInstanceOf(Outcome.Refused.class, refused).reason());
-      new Rollouts(store).drop("n", "x", NONE).join();
+          ErrorCode.ROLLOUT_UNDER_WAY, assertInstanceOf(Outcome.Refused.class, refused).code());
+      new RolloutWriter(store).drop("n", "x", NONE).join();
     }
   }
 
@@ -118,10 +121,10 @@ class RacesTest {
     put(configs, "x", "1");
     roll("2");
     inBetween.add(() -> roll("3"));
-    Outcome refused = new Rollouts(slow).promote("n", "x", Publication.ANONYMOUS, NONE).join();
-    assertEquals(Outcome.Reason.REVISION_CONFLICT, reason(refused));
+    Outcome refused = new RolloutWriter(slow).promote("n", "x", Publication.ANONYMOUS, NONE).join();
+    assertEquals(ErrorCode.REVISION_CONFLICT, reason(refused));
     assertEquals(Bytes.utf8("1"), item("x").data());
-    new Rollouts(slow).promote("n", "x", Publication.ANONYMOUS, NONE).join();
+    new RolloutWriter(slow).promote("n", "x", Publication.ANONYMOUS, NONE).join();
     assertEquals(Bytes.utf8("3"), item("x").data());
     assertNull(Rollouts.find(store.local(), "n", "x"));
   }
@@ -132,7 +135,7 @@ class RacesTest {
     store.close();
   }
 
-  private static Outcome put(Configs by, String item, String content, MetadataChange metadata) {
+  private static Outcome put(ItemWriter by, String item, String content, MetadataChange metadata) {
     return by.put(
             "n",
             item,
@@ -143,27 +146,27 @@ class RacesTest {
         .join();
   }
 
-  private static Outcome put(Configs by, String item, String content) {
+  private static Outcome put(ItemWriter by, String item, String content) {
     return put(by, item, content, MetadataChange.NONE);
   }
 
-  private static Outcome patch(Configs by, String item, String patch) {
+  private static Outcome patch(ItemWriter by, String item, String patch) {
     byte[] json = patch.getBytes(StandardCharsets.UTF_8);
     return by.patch("n", item, json, NO_LINE, Publication.ANONYMOUS, NONE).join();
   }
 
-  private static void describe(Configs by, String item, String label) {
+  private static void describe(ItemWriter by, String item, String label) {
     ItemMetadata metadata = new ItemMetadata("", "", new TreeMap<>(Map.of("l", label)));
     Outcome outcome = by.describe("n", item, metadata, Publication.ANONYMOUS, NONE).join();
     assertInstanceOf(Outcome.Written.class, outcome);
   }
 
-  private static Outcome schema(Schemas by, String target, Schemas.Scope scope) {
+  private static Outcome schema(SchemaWriter by, String target, Schemas.Scope scope) {
     return by.put("n", target, scope, Bytes.utf8(PORT), false, NONE).join();
   }
 
-  private static Outcome.Reason reason(Outcome outcome) {
-    return assertInstanceOf(Outcome.Refused.class, outcome).reason();
+  private static ErrorCode reason(Outcome outcome) {
+    return assertInstanceOf(Outcome.Refused.class, outcome).code();
   }
 
   private Node item(String item) {
@@ -186,7 +189,7 @@ class RacesTest {
     assertEquals("a=1\nb=2\nc=3\n", item("x.properties").data().utf8());
   }
 
-  private static void patchProperty(Configs by, String key, String value) {
+  private static void patchProperty(ItemWriter by, String key, String value) {
     Outcome outcome =
         by.setProperty("n", "x.properties", key, value, NO_LINE, Publication.ANONYMOUS, NONE)
             .join();
@@ -241,31 +244,31 @@ class RacesTest {
   void aContentIsCheckedBySchemasThatComeInBetween() {
     inBetween.add(() -> schema(schemas, "a", Schemas.Scope.PREFIX));
     Outcome first = put(slowConfigs, "a/x.yaml", "port: 70000\n");
-    assertEquals(Outcome.Reason.SCHEMA_VIOLATION, reason(first));
+    assertEquals(ErrorCode.SCHEMA_VIOLATION, reason(first));
     inBetween.add(() -> schema(schemas, "b/x.yaml", Schemas.Scope.ITEM)); // not the first schema
     Outcome second = put(slowConfigs, "b/x.yaml", "port: 70000\n");
-    assertEquals(Outcome.Reason.SCHEMA_VIOLATION, reason(second));
+    assertEquals(ErrorCode.SCHEMA_VIOLATION, reason(second));
     assertNull(item("a/x.yaml"));
     assertNull(item("b/x.yaml"));
   }
 
   @Test
   void aSchemaIsCheckedAgainstItemsThatComeInBetween() {
-    Schemas slowSchemas = new Schemas(slow);
+    SchemaWriter slowSchemas = new SchemaWriter(slow);
     inBetween.add(() -> put(configs, "a/x.yaml", "port: 70000\n"));
     Outcome first = schema(slowSchemas, "a", Schemas.Scope.PREFIX);
-    assertEquals(Outcome.Reason.ITEMS_VIOLATE_SCHEMA, reason(first));
+    assertEquals(ErrorCode.ITEMS_VIOLATE_SCHEMA, reason(first));
     put(configs, "a/x.yaml", "port: 80\n");
     inBetween.add(() -> put(configs, "a/b.yaml", "port: 70000\n"));
     Outcome second = schema(slowSchemas, "a", Schemas.Scope.PREFIX);
-    assertEquals(Outcome.Reason.ITEMS_VIOLATE_SCHEMA, reason(second));
+    assertEquals(ErrorCode.ITEMS_VIOLATE_SCHEMA, reason(second));
     inBetween.add(() -> put(configs, "c.yaml", "port: 70000\n"));
     Outcome third = schema(slowSchemas, "c.yaml", Schemas.Scope.ITEM);
-    assertEquals(Outcome.Reason.ITEMS_VIOLATE_SCHEMA, reason(third));
+    assertEquals(ErrorCode.ITEMS_VIOLATE_SCHEMA, reason(third));
     put(configs, "d.yaml", "port: 80\n");
     inBetween.add(() -> put(configs, "d.yaml", "port: 70000\n"));
     Outcome fourth = schema(slowSchemas, "d.yaml", Schemas.Scope.ITEM);
-    assertEquals(Outcome.Reason.ITEMS_VIOLATE_SCHEMA, reason(fourth));
+    assertEquals(ErrorCode.ITEMS_VIOLATE_SCHEMA, reason(fourth));
   }
 
   @Test
@@ -281,7 +284,7 @@ class RacesTest {
   @Test
   void aRefusedContentIsPublishedOnceItsSchemaHasGone() {
     schema(schemas, "x.yaml", Schemas.Scope.ITEM);
-    assertEquals(Outcome.Reason.SCHEMA_VIOLATION, reason(put(configs, "x.yaml", "port: 70000\n")));
+    assertEquals(ErrorCode.SCHEMA_VIOLATION, reason(put(configs, "x.yaml", "port: 70000\n")));
     schemas.delete("n", "x.yaml", NONE).join();
     put(configs, "x.yaml", "port: 70000\n");
     assertNotNull(item("x.yaml"));

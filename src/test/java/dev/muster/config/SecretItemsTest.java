@@ -13,6 +13,7 @@ import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.ItemWriter;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequests;
@@ -20,7 +21,9 @@ import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
+import dev.muster.config.rollout.RolloutWriter;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.schema.SchemaWriter;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.DataKeys;
 import dev.muster.config.secret.Keys;
@@ -59,8 +62,8 @@ class SecretItemsTest {
   private long clockMillis = TimeUnit.DAYS.toMillis(1_000);
   private final LocalStore store = new LocalStore(() -> clockMillis, Runnable::run);
   private final Secrets secrets = new Secrets(Keys.of("a"));
-  private final Configs configs = new Configs(store, secrets);
-  private final Rollouts rollouts = new Rollouts(store, secrets);
+  private final ItemWriter configs = new ItemWriter(store, secrets);
+  private final RolloutWriter rollouts = new RolloutWriter(store, secrets);
 
   @BeforeEach
   void begin() {
@@ -83,7 +86,7 @@ class SecretItemsTest {
     return new MetadataChange(null, null, null, secret);
   }
 
-  private Outcome.Written put(Configs by, String item, String text, MetadataChange metadata) {
+  private Outcome.Written put(ItemWriter by, String item, String text, MetadataChange metadata) {
     Content content = new Content("application/yaml", Bytes.utf8(text));
     Outcome outcome = by.put("n", item, content, metadata, Publication.ANONYMOUS, ANY).join();
     return assertInstanceOf(Outcome.Written.class, outcome, outcome::toString);
@@ -121,8 +124,8 @@ class SecretItemsTest {
     assertInstanceOf(Outcome.Requested.class, requests.rebase("n", number, ann).join());
     Outcome refused = requests.publish("n", number, ann, null).join();
     assertEquals(
-        Outcome.Reason.INAPPLICABLE_CHANGE,
-        assertInstanceOf(Outcome.Refused.class, refused).reason(),
+        ErrorCode.INAPPLICABLE_CHANGE,
+        assertInstanceOf(Outcome.Refused.class, refused).code(),
         refused::toString);
   }
 
@@ -219,7 +222,7 @@ class SecretItemsTest {
     // Nor by schemas that only a right guess satisfies.
     Bytes schema = Bytes.utf8("{\"properties\":{\"password\":{\"const\":\"guess\"}}}");
     Outcome outcome =
-        new Schemas(store).put("n", "db.yaml", Schemas.Scope.ITEM, schema, false, ANY).join();
+        new SchemaWriter(store).put("n", "db.yaml", Schemas.Scope.ITEM, schema, false, ANY).join();
     assertInstanceOf(Outcome.Written.class, outcome, outcome::toString);
     assertInstanceOf(
         Outcome.Written.class,
@@ -286,13 +289,13 @@ class SecretItemsTest {
             return keys.unwrap(id, wrapped, context);
           }
         };
-    Configs again = new Configs(store, new Secrets(far));
+    ItemWriter again = new ItemWriter(store, new Secrets(far));
     put(again, "db.yaml", "password: " + PASSWORD, secret(null)); // which it was before
   }
 
   @Test
   void needsAKey() {
-    Configs without = new Configs(store, new Secrets(MasterKeys.NONE));
+    ItemWriter without = new ItemWriter(store, new Secrets(MasterKeys.NONE));
     CompletionException refused =
         assertThrows(
             CompletionException.class, () -> put(without, "db.yaml", "x: 1", secret(true)));

@@ -1,11 +1,13 @@
 package dev.muster.config.delivery;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Outcome;
+import dev.muster.config.DisplayText;
+import dev.muster.config.Outcome.Refused;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -22,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,8 +37,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Deliveries {
   public static final Path ALL = Path.of("/muster/deliveries");
-
-  private static final Pattern UNSHOWABLE = Pattern.compile("[\\p{Cntrl}\\p{Cs}]+");
 
   private Deliveries() {}
 
@@ -68,7 +67,7 @@ public final class Deliveries {
               client,
               revision,
               Result.FAILED,
-              shortened(failure, ConfigLimits.REPORT_REASON_CHARS_MAX),
+              DisplayText.oneLine(failure, ConfigLimits.REPORT_REASON_CHARS_MAX),
               millis);
     }
 
@@ -174,12 +173,11 @@ public final class Deliveries {
    * Returns a rejection if no client can have received this revision, or else null. Accepts
    * revisions that may belong to a pruned release or to a past canary, which leaves no history.
    */
-  static Outcome.@Nullable Refused refusal(
-      State state, String namespace, String item, long revision) {
+  static @Nullable Refused refusal(State state, String namespace, String item, long revision) {
     Node present = Configs.find(state, namespace, item);
     Node history = state.tree().find(Releases.of(namespace, item));
     if (present == null || history == null) {
-      return Rollouts.unknown(state, namespace, item);
+      return Configs.notFound(state, namespace, item);
     }
     Node rollouts = state.tree().find(Rollouts.of(namespace));
     boolean mayBeOfRollout =
@@ -190,8 +188,8 @@ public final class Deliveries {
       return null;
     }
     long current = present.stat().modifiedRevision();
-    return new Outcome.Refused(
-        Outcome.Reason.UNKNOWN_RELEASE,
+    return new Refused(
+        ErrorCode.UNKNOWN_RELEASE,
         ("Item '%s' never had revision %d; its current revision is %d. Send the ETag of the"
                 + " content that the client received, without the quotes."
                 + " For an effective configuration, send the revision of the layer.")
@@ -274,11 +272,5 @@ public final class Deliveries {
       known.remove(record.revision);
       known.put(record.revision, record);
     }
-  }
-
-  /** Sanitizes and truncates untrusted text for display on one line. */
-  public static String shortened(String text, int charsMax) {
-    String line = UNSHOWABLE.matcher(text).replaceAll(" ").strip();
-    return line.length() <= charsMax ? line : line.substring(0, charsMax - 1) + "…";
   }
 }

@@ -1,18 +1,16 @@
 package dev.muster.config.delivery;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
-import dev.muster.config.Writes;
+import dev.muster.config.Outcome.Refused;
+import dev.muster.config.PlannedWrite;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Recipient;
 import dev.muster.config.delivery.Deliveries.Result;
-import dev.muster.config.item.Configs;
-import dev.muster.config.item.Edits;
 import dev.muster.config.item.Preconditions;
+import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Life;
 import dev.muster.store.core.Limits;
@@ -45,7 +43,7 @@ final class DeliveryPages {
   private DeliveryPages() {}
 
   /** Builds the write for an item's records. Rejected if the item is missing or the quota full. */
-  static Writes.Decision add(
+  static PlannedWrite add(
       State state,
       long capacityBytes,
       String namespace,
@@ -55,23 +53,20 @@ final class DeliveryPages {
       long nowMillis) {
     Node present = NamespaceNodes.find(state, namespace);
     if (present == null) {
-      return Namespaces.unknown(namespace);
+      throw Refused.unknownNamespace(namespace);
     }
-    if (Configs.find(state, namespace, item) == null) {
-      return new Writes.Decision.Answer(Edits.unknown(namespace, item).why());
-    }
+    Preconditions.requireItem(state, namespace, item);
     List<Guard> guards = List.of(new Guard.Exists(NamespaceNodes.path(namespace)));
     Path path = Deliveries.of(namespace, item).child(Segments.of(node));
     Node pages = state.tree().find(path);
     if (pages != null && !Deliveries.isOf(pages, present)) {
       // Left over from a deleted namespace of the same name. Delete them and retry.
-      return new Writes.Decision.Submit(
-          new Command.Transact(guards, List.of(new Change.DeleteSubtree(path))), reply -> null);
+      return new PlannedWrite(guards, List.of(new Change.DeleteSubtree(path)), done -> null);
     }
     List<DeliveryRecord> taken = withinShare(state, capacityBytes, records);
     if (taken.isEmpty()) {
-      return Writes.refuse(
-          Outcome.Reason.DATA_BUDGET,
+      throw new Refused(
+          ErrorCode.DATA_BUDGET_EXCEEDED,
           "The storage quota for delivery records is used up. Records expire after a day.");
     }
     List<Change> changes = new ArrayList<>();
@@ -82,9 +77,7 @@ final class DeliveryPages {
       changes.addAll(merged(path, pages, nowMillis));
     }
     changes.add(page(path, taken, ConfigLimits.DELIVERIES_KEPT_MILLIS));
-    return new Writes.Decision.Submit(
-        new Command.Transact(guards, changes),
-        reply -> Preconditions.written(reply, Outcome.Effect.CREATED, null));
+    return PlannedWrite.put(guards, changes, Outcome.Effect.CREATED);
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.muster.config.delivery;
 
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.Outcome;
+import dev.muster.config.PlannedWrite;
 import dev.muster.config.Writes;
 import dev.muster.config.delivery.Deliveries.DeliveryRecord;
 import dev.muster.config.delivery.Deliveries.Result;
@@ -357,7 +358,7 @@ public final class DeliveryRecorder implements AutoCloseable {
             .whenComplete((outcome, failure) -> written(item, lines, outcome, failure));
   }
 
-  private Writes.Decision add(State state, Item item, List<DeliveryRecord> words) {
+  private PlannedWrite add(State state, Item item, List<DeliveryRecord> words) {
     return DeliveryPages.add(
         state,
         store.capacityBytes(),

@@ -1,27 +1,16 @@
 package dev.muster.config.history;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Namespaces;
-import dev.muster.config.Outcome;
-import dev.muster.config.Writes;
 import dev.muster.config.history.Releases.Release;
-import dev.muster.config.item.Configs;
-import dev.muster.config.item.Edits;
-import dev.muster.config.item.Preconditions;
-import dev.muster.store.core.Command;
-import dev.muster.store.core.Guard;
+import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
-import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.namespace.Segments;
-import dev.muster.store.replicated.Precondition;
-import dev.muster.store.replicated.ReplicatedStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
@@ -80,36 +69,13 @@ public final class Histories {
     return new Page(found, null);
   }
 
-  /** Deletes an item's superseded releases, or the whole history of a deleted item. */
-  public static CompletableFuture<Outcome> purge(
-      ReplicatedStore store, String namespace, String item, Precondition precondition) {
-    return Writes.run(store, state -> purge(state, namespace, item, precondition));
-  }
-
-  private static Writes.Decision purge(
-      State state, String namespace, String item, Precondition precondition) {
-    if (!NamespaceNodes.exists(state, namespace)) {
-      return Namespaces.unknown(namespace);
-    }
-    Path path = Releases.of(namespace, item);
-    Node history = state.tree().find(path);
-    if (history == null || history.children().isEmpty()) {
-      return new Writes.Decision.Answer(Edits.unknown(namespace, item).why());
-    }
-    Writes.Decision unmet =
-        Preconditions.check(
-            precondition, "item '" + item + "'", Configs.find(state, namespace, item));
-    if (unmet != null) {
-      return unmet;
-    }
-    return new Writes.Decision.Submit(
-        Releases.endsInDeletion(history)
-            ? EvictionPlan.removal(path, history)
-            : new Command.Transact(
-                // The purge must include a release that this node has not applied yet.
-                List.of(new Guard.Unchanged(path, history.stat().subtreeRevision())),
-                EvictionPlan.pruning(path, history, history.children().size() - 1).changes()),
-        Preconditions::deleted);
+  /**
+   * Returns the changes that delete superseded releases, or the whole history of a deleted item.
+   */
+  public static List<Change> purge(Path path, Node history) {
+    return Releases.endsInDeletion(history)
+        ? EvictionPlan.removal(path, history).changes()
+        : EvictionPlan.pruning(path, history, history.children().size() - 1).changes();
   }
 
   private static @Nullable History history(String item, Node node) {

@@ -2,7 +2,6 @@ package dev.muster.config.history;
 
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
-import dev.muster.config.item.Edit;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.Publication;
 import dev.muster.store.core.Bytes;
@@ -184,14 +183,24 @@ public final class Releases {
     add(state, item, Action.DELETED, TreePMap.empty(), Bytes.EMPTY, publication, changes);
   }
 
-  /** Appends the changes that record an edition and prune old releases. */
+  /**
+   * Appends the changes that record a new version of an item and prune old releases.
+   *
+   * @param origin the number of the republished release, or 0
+   */
   public static void add(
-      State state, Path item, Edit.Edition edition, Publication publication, List<Change> changes) {
-    PSortedMap<String, String> attributes = edition.metadata().in(TreePMap.empty());
-    attributes = with(attributes, ORIGIN, edition.origin() == 0 ? "" : "" + edition.origin());
-    attributes = with(attributes, Configs.CONTENT_TYPE, edition.content().type());
-    Bytes content = edition.content().data();
-    add(state, item, edition.action(), attributes, content, publication, changes);
+      State state,
+      Path item,
+      Action action,
+      Content content,
+      ItemMetadata metadata,
+      long origin,
+      Publication publication,
+      List<Change> changes) {
+    PSortedMap<String, String> attributes = metadata.in(TreePMap.empty());
+    attributes = with(attributes, ORIGIN, origin == 0 ? "" : "" + origin);
+    attributes = with(attributes, Configs.CONTENT_TYPE, content.type());
+    add(state, item, action, attributes, content.data(), publication, changes);
   }
 
   private static void add(

@@ -1,6 +1,7 @@
 package dev.muster.config.item;
 
 import dev.muster.config.Outcome;
+import dev.muster.config.Outcome.Refused;
 import dev.muster.config.Writes;
 import dev.muster.config.history.Releases;
 import dev.muster.config.review.ChangeRule;
@@ -10,6 +11,8 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /**
  * Computes an item's next version from a state. It must have no side effects, because it runs again
@@ -21,8 +24,9 @@ public interface Edit {
    * Computes the edited item.
    *
    * @param item null if it does not exist
+   * @throws Refused if the edit cannot be applied
    */
-  Result of(State state, @Nullable Node item);
+  Edition of(State state, @Nullable Node item);
 
   /** Returns how many bytes the edit parses. */
   default long parsedBytes(@Nullable Node item) {
@@ -64,11 +68,6 @@ public interface Edit {
     return Writes.ATTEMPTS_MAX;
   }
 
-  sealed interface Result {}
-
-  /** The edit was rejected. */
-  record Impossible(Outcome.Refused why) implements Result {}
-
   /**
    * The item's new version.
    *
@@ -82,11 +81,15 @@ public interface Edit {
       Releases.Action action,
       long origin,
       Check check,
-      boolean inPlace)
-      implements Result {
+      boolean inPlace) {
     /** Returns a copy with the encrypted content. */
     Edition holding(Content kept) {
       return new Edition(kept, metadata, action, origin, check, inPlace);
+    }
+
+    /** Returns the attributes of the item's node. */
+    public PSortedMap<String, String> attributes() {
+      return metadata.in(TreePMap.singleton(Configs.CONTENT_TYPE, content.type()));
     }
   }
 

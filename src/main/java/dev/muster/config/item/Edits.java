@@ -1,8 +1,9 @@
 package dev.muster.config.item;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Outcome;
+import dev.muster.config.Outcome.Refused;
 import dev.muster.config.history.Releases;
+import dev.muster.error.ErrorCode;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.edit.MergePatch;
@@ -24,7 +25,7 @@ public final class Edits {
   static Edit put(String namespace, String name, Content content, MetadataChange metadata) {
     return new Edit() {
       @Override
-      public Result of(State state, @Nullable Node item) {
+      public Edition of(State state, @Nullable Node item) {
         return new Edition(
             content,
             metadata.applyTo(
@@ -52,16 +53,17 @@ public final class Edits {
   static Edit describe(String namespace, String name, ItemMetadata metadata) {
     return new Edit() {
       @Override
-      public Result of(State state, @Nullable Node item) {
-        return item == null
-            ? unknown(namespace, name)
-            : new Edition(
-                Content.of(item),
-                metadata.secretIf(metadata(item).isSecret()),
-                Releases.Action.DESCRIBED,
-                0,
-                Check.NOTHING,
-                true);
+      public Edition of(State state, @Nullable Node item) {
+        if (item == null) {
+          throw Refused.unknownItem(namespace, name);
+        }
+        return new Edition(
+            Content.of(item),
+            metadata.secretIf(metadata(item).isSecret()),
+            Releases.Action.DESCRIBED,
+            0,
+            Check.NOTHING,
+            true);
       }
 
       @Override
@@ -80,20 +82,19 @@ public final class Edits {
   static Edit rollback(String namespace, String name, long number) {
     return new Edit() {
       @Override
-      public Result of(State state, @Nullable Node item) {
+      public Edition of(State state, @Nullable Node item) {
         Releases.Release release = Releases.find(state, namespace, name, number);
         if (release == null || release.action() == Releases.Action.DELETED) {
-          return new Impossible(
-              new Outcome.Refused(
-                  Outcome.Reason.UNKNOWN_RELEASE,
-                  "Release %d of '%s' %s."
-                      .formatted(
-                          number,
-                          name,
-                          release == null
-                              ? "does not exist or is no longer retained"
-                              : "is a deletion and has no content to restore"),
-                  number));
+          throw new Refused(
+              ErrorCode.UNKNOWN_RELEASE,
+              "Release %d of '%s' %s."
+                  .formatted(
+                      number,
+                      name,
+                      release == null
+                          ? "does not exist or is no longer retained"
+                          : "is a deletion and has no content to restore"),
+              number);
         }
         boolean isSecret = item != null && metadata(item).isSecret(); // A secret stays secret.
         return new Edition(
@@ -162,13 +163,6 @@ public final class Edits {
     return ItemMetadata.of(item.attributes());
   }
 
-  public static Edit.Impossible unknown(String namespace, String name) {
-    return new Edit.Impossible(
-        new Outcome.Refused(
-            Outcome.Reason.UNKNOWN_ITEM,
-            "Item '" + name + "' does not exist in namespace '" + namespace + "'."));
-  }
-
   /**
    * Edits part of the current content.
    *
@@ -185,29 +179,23 @@ public final class Edits {
       implements Edit {
 
     @Override
-    public Result of(State state, @Nullable Node item) {
+    public Edition of(State state, @Nullable Node item) {
       if (item == null) {
-        return unknown(namespace, name);
+        throw Refused.unknownItem(namespace, name);
       }
       Content before = publisher.read(state, namespace, name, item);
       Format format = before.format(name);
       if (!allowed.apply(format)) {
-        return new Impossible(
-            new Outcome.Refused(
-                Outcome.Reason.UNSUPPORTED_FORMAT,
-                "This edit is not supported for "
-                    + before.type()
-                    + ". Publish the whole file instead.",
-                -1,
-                Map.of("format", format.contentType())));
+        throw new Refused(
+            ErrorCode.UNSUPPORTED_FORMAT,
+            "This edit is not supported for " + before.type() + ". Publish the whole file instead.",
+            Map.of("format", format.contentType()));
       }
       try {
         MergePatch.Patched after = change.apply(before.documents(name)).orElse(null);
         if (after == null) {
-          return new Impossible(
-              new Outcome.Refused(
-                  Outcome.Reason.UNKNOWN_PROPERTY,
-                  "Item '" + name + "' has no property with this key."));
+          throw new Refused(
+              ErrorCode.UNKNOWN_PROPERTY, "Item '" + name + "' has no property with this key.");
         }
 
         return new Edition(
@@ -218,12 +206,10 @@ public final class Edits {
             Check.SCHEMAS,
             after.inPlace());
       } catch (FormatException impossible) {
-        return new Impossible(
-            new Outcome.Refused(
-                Outcome.Reason.INAPPLICABLE_CHANGE,
-                String.valueOf(impossible.getMessage()),
-                -1,
-                Map.of("problems", impossible.problems())));
+        throw new Refused(
+            ErrorCode.INAPPLICABLE_CHANGE,
+            String.valueOf(impossible.getMessage()),
+            Map.of("problems", impossible.problems()));
       }
     }
 

@@ -1,8 +1,9 @@
 package dev.muster.config.item;
 
-import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
+import dev.muster.config.Outcome.Refused;
 import dev.muster.config.ParseExecutor;
+import dev.muster.config.PlannedWrite;
 import dev.muster.config.Quota;
 import dev.muster.config.Writes;
 import dev.muster.config.history.Releases;
@@ -19,7 +20,6 @@ import dev.muster.format.Format;
 import dev.muster.format.Problem;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
 import dev.muster.store.core.Feature;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Life;
@@ -36,7 +36,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
-import org.pcollections.TreePMap;
 
 /**
  * The single path for publishing content. It validates syntax and schemas, then writes the item and
@@ -52,7 +51,7 @@ public final class Publisher {
   private final ContentValidator checks;
 
   /**
-   * @param reveals see {@link Configs#revealing}
+   * @param reveals see {@link ItemWriter#revealing}
    */
   public Publisher(ReplicatedStore store, Secrets secrets, boolean reveals) {
     this(store, secrets, reveals, new ContentValidator());
@@ -82,69 +81,40 @@ public final class Publisher {
       Publication publication,
       Precondition precondition) {}
 
-  /** Replaces an item's whole content. */
-  CompletableFuture<Outcome> put(
-      String namespace,
-      String item,
-      Content content,
-      MetadataChange metadata,
-      Publication publication,
-      Precondition precondition) {
-    content.checked(); // Fail before doing any work.
-    metadata.applyTo(ItemMetadata.NONE);
-    return ParseExecutor.run(
-            ParseExecutor.isLarge(content.data().length()), () -> fault(item, content))
-        .thenCompose(
-            fault ->
-                fault instanceof Outcome.Refused
-                    ? CompletableFuture.completedFuture(fault)
-                    : publish(
-                        namespace,
-                        item,
-                        Edits.put(namespace, item, content, metadata),
-                        publication,
-                        precondition));
-  }
-
-  private static @Nullable Outcome fault(String item, Content content) {
-    return ContentValidator.syntax(item, content);
-  }
-
-  /** See {@link Configs#fault}. */
-  public Outcome.@Nullable Refused fault(
+  /** See {@link ItemWriter#fault}. */
+  public @Nullable Refused fault(
       State state, String namespace, String item, Content content, ItemMetadata metadata) {
     checkLimits(namespace, item, content, metadata);
-    Outcome.@Nullable Refused fault = ContentValidator.syntax(item, content);
+    Refused fault = ContentValidator.syntax(item, content);
     return fault != null
         ? fault
         : checkParsed(state, item, Schemas.covering(state, namespace, item), content);
   }
 
-  /** See {@link Configs#validateImported}. */
-  Outcome.@Nullable Refused validateImported(
+  /** See {@link ItemWriter#validateImported}. */
+  @Nullable Refused validateImported(
       State state, String namespace, String item, Content content, ItemMetadata metadata) {
     checkLimits(namespace, item, content, metadata);
     if (metadata.isSecret()) {
       Limits.atMost("secret.bytes", content.data().length(), Secrets.BYTES_MAX, "bytes");
     }
-    Outcome.@Nullable Refused fault = ContentValidator.syntaxUnlessBlank(item, content);
+    Refused fault = ContentValidator.syntaxUnlessBlank(item, content);
     return fault != null
         ? fault
         : checkParsed(state, item, Schemas.covering(state, namespace, item), content);
   }
 
   /** Checks well-formed content against the schemas, and that every member can parse it. */
-  private Outcome.@Nullable Refused checkParsed(
+  private @Nullable Refused checkParsed(
       State state, String item, List<Schema> schemas, Content content) {
     List<Problem> repeated =
         state.settings().has(Feature.EXTENDED_CATALOG) ? List.of() : content.repeatedKeys(item);
     if (repeated.isEmpty()) {
       return checks.schemas(item, schemas, content);
     }
-    return new Outcome.Refused(
-        Outcome.Reason.INVALID_CONTENT,
+    return new Refused(
+        ErrorCode.INVALID_CONTENT,
         repeated.get(0) + " Repeated keys are accepted once every member is upgraded.",
-        -1,
         Map.of("format", Format.PROPERTIES.contentType(), "problems", repeated));
   }
 
@@ -175,27 +145,17 @@ public final class Publisher {
     Path path = Configs.path(namespace, item);
     Releases.of(namespace, item); // rejects a name that is too long for its history
     Request request = new Request(namespace, item, path, edit, publication, precondition);
-    return Writes.run(store, edit.attemptsMax(), state -> decide(state, request));
+    return Writes.runAsync(store, edit.attemptsMax(), state -> decide(state, request));
   }
 
-  private CompletableFuture<Writes.Decision> decide(State state, Request request) {
-    if (!NamespaceNodes.exists(state, request.namespace)) {
-      return CompletableFuture.completedFuture(Namespaces.unknown(request.namespace));
-    }
-    Outcome.@Nullable Refused underWay =
-        request.edit.endsRollout()
-            ? null
-            : Rollouts.inTheWay(state, request.namespace, request.item);
-    if (underWay != null) {
-      return CompletableFuture.completedFuture(new Writes.Decision.Answer(underWay));
+  private CompletableFuture<PlannedWrite> decide(State state, Request request) {
+    Preconditions.requireNamespace(state, request.namespace);
+    if (!request.edit.endsRollout()) {
+      Refused.throwIfPresent(Rollouts.inTheWay(state, request.namespace, request.item));
     }
     Node node = state.tree().find(request.path);
     Node item = Configs.asItem(node);
-    Writes.@Nullable Decision refused =
-        Preconditions.check(request.precondition, "the item '" + request.item + "'", item);
-    if (refused != null) {
-      return CompletableFuture.completedFuture(refused);
-    }
+    Preconditions.check(request.precondition, "the item '" + request.item + "'", item);
     List<Schema> schemas = Schemas.covering(state, request.namespace, request.item);
     boolean large =
         !schemas.isEmpty()
@@ -204,17 +164,13 @@ public final class Publisher {
     return ParseExecutor.run(large, () -> decide(state, request, node, item, schemas));
   }
 
-  private Writes.Decision decide(
+  private PlannedWrite decide(
       State state,
       Request request,
       @Nullable Node node,
       @Nullable Node item,
       List<Schema> schemas) {
-    Edit.Result result = request.edit.of(state, item);
-    if (result instanceof Edit.Impossible impossible) {
-      return new Writes.Decision.Answer(impossible.why());
-    }
-    Edition edition = (Edition) result;
+    Edition edition = request.edit.of(state, item);
     boolean isSecret =
         item == null
             ? Releases.wasSecret(state, request.namespace, request.item)
@@ -223,18 +179,15 @@ public final class Publisher {
       // Otherwise the caller could read the next version in plaintext.
       throw withheld(request.item, "making it a plain item requires the reveal permission");
     }
-    PSortedMap<String, String> attributes =
-        edition.metadata().in(TreePMap.singleton(Configs.CONTENT_TYPE, edition.content().type()));
+
     if (item != null
         && !request.edit.endsRollout()
-        && item.attributes().equals(attributes)
+        && item.attributes().equals(edition.attributes())
         && holds(state, request, item, edition.content())) {
       return unchanged(request, item);
     }
-    Outcome.@Nullable Refused fault = fault(state, request, edition, schemas);
-    return fault == null
-        ? submit(state, request, edition, attributes, node, item)
-        : new Writes.Decision.Answer(fault);
+    validate(state, request, edition, schemas);
+    return submit(state, request, edition, node, item);
   }
 
   /** Returns whether the content is unchanged. Decrypts only with the reveal permission. */
@@ -293,40 +246,29 @@ public final class Publisher {
   }
 
   /**
-   * Skips validation of a republished ciphertext. Otherwise a caller with publish but not reveal
-   * permission could use schemas to probe the secret.
+   * Validates a new version, unless it is a republished ciphertext. Otherwise a caller with publish
+   * but not reveal permission could use schemas to probe the secret.
    */
-  private Outcome.@Nullable Refused fault(
-      State state, Request request, Edition edition, List<Schema> schemas) {
-    if (edition.content().isSealed()) {
-      return null;
+  private void validate(State state, Request request, Edition edition, List<Schema> schemas) {
+    if (edition.content().isSealed() || edition.check() == Edit.Check.NOTHING) {
+      return;
     }
-    Outcome.@Nullable Refused fault =
-        edition.check() == Edit.Check.ALL
-            ? ContentValidator.syntaxUnlessBlank(request.item, edition.content())
-            : null;
-    return fault != null || edition.check() == Edit.Check.NOTHING
-        ? fault
-        : checkParsed(state, request.item, schemas, edition.content());
+    if (edition.check() == Edit.Check.ALL) {
+      Refused.throwIfPresent(ContentValidator.syntaxUnlessBlank(request.item, edition.content()));
+    }
+    Refused.throwIfPresent(checkParsed(state, request.item, schemas, edition.content()));
   }
 
-  private static Writes.Decision unchanged(Request request, Node item) {
+  private static PlannedWrite unchanged(Request request, Node item) {
     List<Guard> guards =
         List.of(
             new Guard.Exists(NamespaceNodes.path(request.namespace)),
             new Guard.Modified(request.path, item.stat().modifiedRevision()));
-    return new Writes.Decision.Submit(
-        new Command.Transact(guards, List.of()),
-        reply -> Preconditions.written(reply, Outcome.Effect.UNCHANGED, item.stat()));
+    return PlannedWrite.unchanged(guards, item);
   }
 
-  private Writes.Decision submit(
-      State state,
-      Request request,
-      Edition clear,
-      PSortedMap<String, String> attributes,
-      @Nullable Node node,
-      @Nullable Node item) {
+  private PlannedWrite submit(
+      State state, Request request, Edition clear, @Nullable Node node, @Nullable Node item) {
     List<Guard> guards = guards(state, request, clear, node, item);
     List<Change> changes = new ArrayList<>(5);
     Edition edition =
@@ -339,33 +281,34 @@ public final class Publisher {
     }
     changes.addAll(request.edit.changes());
     if (!request.edit.endsRollout()) { // A rollout has already passed the quota check.
-      Outcome.@Nullable Refused full =
-          Quota.demandRoom(state, request.namespace, item == null, guards);
-      if (full != null) {
-        return new Writes.Decision.Answer(full);
-      }
+      Quota.demandRoom(state, request.namespace, item == null ? 1 : 0, guards);
     }
     if (node == null && request.path.depth() > 3) {
       changes.add(new Change.Ensure(request.path.parent(), Life.persistent()));
     }
-    add(state, request.path, edition, attributes, request.publication, changes);
+    add(state, request.path, edition, request.publication, changes);
     Outcome.Effect effect = item == null ? Outcome.Effect.CREATED : Outcome.Effect.REPLACED;
     boolean inPlace = edition.inPlace();
-    return new Writes.Decision.Submit(
-        new Command.Transact(guards, changes),
-        reply -> Preconditions.written(reply, effect, null, inPlace),
+    return new PlannedWrite(
+        guards,
+        changes,
+        done -> PlannedWrite.written(done, effect, inPlace),
         request.edit.backing(state));
   }
 
   /** Appends the changes that write a validated edition and its release. */
   public static void add(
-      State state,
-      Path path,
-      Edition edition,
-      PSortedMap<String, String> attributes,
-      Publication publication,
-      List<Change> changes) {
-    Releases.add(state, path, edition, publication, changes);
+      State state, Path path, Edition edition, Publication publication, List<Change> changes) {
+    Releases.add(
+        state,
+        path,
+        edition.action(),
+        edition.content(),
+        edition.metadata(),
+        edition.origin(),
+        publication,
+        changes);
+    PSortedMap<String, String> attributes = edition.attributes();
     changes.add(
         edition.check() == Edit.Check.NOTHING
             ? new Change.SetAttributes(path, attributes)

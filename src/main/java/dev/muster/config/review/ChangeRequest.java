@@ -1,13 +1,14 @@
 package dev.muster.config.review;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Outcome;
+import dev.muster.config.Outcome.Refused;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.RolloutPlan;
+import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Limits;
@@ -33,7 +34,7 @@ import org.pcollections.TreePMap;
  * Proposed changes to several items, reviewed and then published together. Stored at {@code
  * /muster/change-requests/{namespace}/r{number}}, with one child node per item.
  *
- * <p>Whether it can be published depends on the current state: see {@link ChangeRequests#fault}.
+ * <p>Whether it can be published depends on the current state: see {@code ChangeRequests}.
  *
  * @param version incremented by each edit and rebase
  * @param makers the identities that created or edited it
@@ -230,9 +231,9 @@ public record ChangeRequest(
   }
 
   /** The error for a caller that expected another version. */
-  public Outcome.Refused versionConflict(long seen) {
-    return new Outcome.Refused(
-        Outcome.Reason.REQUEST_CHANGED,
+  public Refused versionConflict(long seen) {
+    return new Refused(
+        ErrorCode.CHANGE_REQUEST_CHANGED,
         "Change request %d is now at version %d, not %d. Review it again."
             .formatted(number, version, seen),
         version);

@@ -2,9 +2,9 @@ package dev.muster.config.review;
 
 import dev.muster.audit.Act;
 import dev.muster.audit.AuditTrail;
-import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
-import dev.muster.config.ParseExecutor;
+import dev.muster.config.Outcome.Refused;
+import dev.muster.config.PlannedWrite;
 import dev.muster.config.Quota;
 import dev.muster.config.Writes;
 import dev.muster.config.item.Content;
@@ -18,14 +18,13 @@ import dev.muster.config.review.ChangeRule.Backing;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.secret.MasterKeys;
 import dev.muster.config.secret.Secrets;
+import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
-import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -147,7 +146,7 @@ public class ChangeRequests {
   /**
    * Returns what prevents publishing the request, or null. Validates contents, so it can be slow.
    */
-  public Outcome.@Nullable Refused fault(State state, String namespace, ChangeRequest request) {
+  public @Nullable Refused fault(State state, String namespace, ChangeRequest request) {
     if (request.ended() != null) {
       return alreadyClosed(request);
     }
@@ -155,15 +154,15 @@ public class ChangeRequests {
     int required = node == null ? 0 : ChangeRule.of(node).approvals();
     int given = request.approvals().size();
     if (given < required) {
-      return new Outcome.Refused(
-          Outcome.Reason.REVIEW_NEEDED,
+      return new Refused(
+          ErrorCode.REVIEW_NEEDED,
           "Version %d of change request %d has %d of %d approvals."
               .formatted(request.version(), request.number(), given, required),
           given,
           Map.of("approvals", required));
     }
     for (Item item : request.items()) {
-      Outcome.Refused fault = fault(state, namespace, item);
+      Refused fault = fault(state, namespace, item);
       if (fault != null) {
         return fault;
       }
@@ -172,13 +171,13 @@ public class ChangeRequests {
   }
 
   /** Returns the error for a namespace that is frozen now, or null. */
-  public static Outcome.@Nullable Refused frozen(State state, String namespace) {
+  public static @Nullable Refused frozen(State state, String namespace) {
     Node node = NamespaceNodes.find(state, namespace);
     return node == null ? null : ChangeRule.of(node).frozen(namespace, System.currentTimeMillis());
   }
 
   /** Returns what prevents publishing one item, or null. */
-  public Outcome.@Nullable Refused fault(State state, String namespace, Item item) {
+  public @Nullable Refused fault(State state, String namespace, Item item) {
     return contents.fault(state, namespace, item);
   }
 
@@ -191,23 +190,17 @@ public class ChangeRequests {
    */
   public CompletableFuture<Outcome> create(
       String namespace, List<Proposal> wishes, String madeBy, Publication publication) {
-    return Writes.run(
+    return Writes.runOnWorker(
         store,
         Writes.ATTEMPTS_MAX,
-        state ->
-            ParseExecutor.run(
-                true,
-                () ->
-                    NamespaceNodes.exists(state, namespace)
-                        ? create(
-                            state,
-                            namespace,
-                            wishes,
-                            ChangeRequest.made(1, Set.of(madeBy), publication))
-                        : Namespaces.unknown(namespace)));
+        state -> {
+          Preconditions.requireNamespace(state, namespace);
+          return create(
+              state, namespace, wishes, ChangeRequest.made(1, Set.of(madeBy), publication));
+        });
   }
 
-  private Writes.Decision create(
+  private PlannedWrite create(
       State state, String namespace, List<Proposal> wishes, PSortedMap<String, String> made) {
     Path all = ChangeRequest.of(namespace);
     Node known = state.tree().find(all);
@@ -248,7 +241,7 @@ public class ChangeRequests {
         });
   }
 
-  private Writes.Decision fill(
+  private PlannedWrite fill(
       State state,
       String namespace,
       long number,
@@ -257,16 +250,11 @@ public class ChangeRequests {
       List<Change> changes,
       PSortedMap<String, String> made) {
     List<Guard> all = new ArrayList<>(guards);
-    boolean onlyDeletes = wishes.stream().allMatch(Proposal::isDeletion);
-    Outcome.Refused refused = // deletions are allowed in a full namespace
-        onlyDeletes ? null : Quota.demandRoom(state, namespace, 0, all);
-    if (refused == null) {
-      refused =
-          contents.add(state, namespace, ChangeRequest.of(namespace, number), wishes, all, changes);
+    // Deletions are allowed in a full namespace.
+    if (!wishes.stream().allMatch(Proposal::isDeletion)) {
+      Quota.demandRoom(state, namespace, 0, all);
     }
-    if (refused != null) {
-      return new Writes.Decision.Answer(refused);
-    }
+    contents.add(state, namespace, ChangeRequest.of(namespace, number), wishes, all, changes);
     changes.add(new Change.SetAttributes(ChangeRequest.of(namespace, number), made));
     return submit(number, all, changes);
   }
@@ -327,8 +315,8 @@ public class ChangeRequests {
         actor,
         (state, request) -> {
           if (act != null && request.items().stream().anyMatch(item -> item.plan() != null)) {
-            return Writes.refuse(
-                Outcome.Reason.INAPPLICABLE_CHANGE,
+            throw new Refused(
+                ErrorCode.INAPPLICABLE_CHANGE,
                 "A rollout cannot be force-published: the freeze would pause it at its next step."
                     + " Remove 'rollout' from the change request.");
           }
@@ -346,13 +334,14 @@ public class ChangeRequests {
         actor,
         (state, request) -> {
           Node node = NamespaceNodes.find(state, namespace);
-          Outcome.Refused fault = fault(state, namespace, request);
-          if (fault == null && node != null) {
-            fault = ChangeRule.of(node).frozen(namespace, atMillis);
+          Refused.throwIfPresent(fault(state, namespace, request));
+          if (node != null) {
+            Refused.throwIfPresent(ChangeRule.of(node).frozen(namespace, atMillis));
           }
-          return fault != null
-              ? new Writes.Decision.Answer(fault)
-              : set(namespace, request, request.scheduled(atMillis));
+          Change schedule =
+              new Change.SetAttributes(
+                  ChangeRequest.of(namespace, number), request.scheduled(atMillis));
+          return submit(number, List.of(unchanged(namespace, request)), List.of(schedule));
         });
   }
 
@@ -363,34 +352,29 @@ public class ChangeRequests {
       String namespace,
       long number,
       Actor actor,
-      BiFunction<State, ChangeRequest, Writes.Decision> decide) {
-    return Writes.run(
+      BiFunction<State, ChangeRequest, PlannedWrite> decide) {
+    return Writes.runOnWorker(
         store,
         Writes.ATTEMPTS_MAX,
-        state ->
-            ParseExecutor.run(
-                true,
-                () -> {
-                  if (!NamespaceNodes.exists(state, namespace)) {
-                    return Namespaces.unknown(namespace);
-                  }
-                  ChangeRequest request = ChangeRequest.find(state, namespace, number);
-                  if (request == null) {
-                    return Writes.refuse(
-                        Outcome.Reason.UNKNOWN_REQUEST,
-                        "Change request %d does not exist in namespace '%s'."
-                            .formatted(number, namespace));
-                  }
-                  actor.permitted.accept(request);
-                  return request.ended() == null
-                      ? decide.apply(state, request)
-                      : new Writes.Decision.Answer(alreadyClosed(request));
-                }));
+        state -> {
+          Preconditions.requireNamespace(state, namespace);
+          ChangeRequest request = ChangeRequest.find(state, namespace, number);
+          if (request == null) {
+            throw new Refused(
+                ErrorCode.UNKNOWN_CHANGE_REQUEST,
+                "Change request %d does not exist in namespace '%s'.".formatted(number, namespace));
+          }
+          actor.permitted.accept(request);
+          if (request.ended() != null) {
+            throw alreadyClosed(request);
+          }
+          return decide.apply(state, request);
+        });
   }
 
-  private static Outcome.Refused alreadyClosed(ChangeRequest request) {
-    return new Outcome.Refused(
-        Outcome.Reason.REQUEST_ENDED,
+  private static Refused alreadyClosed(ChangeRequest request) {
+    return new Refused(
+        ErrorCode.CHANGE_REQUEST_ENDED,
         "Change request %d is already %s. Create a new one."
             .formatted(request.number(), request.state()));
   }
@@ -400,30 +384,16 @@ public class ChangeRequests {
         ChangeRequest.of(namespace, request.number()), request.node().stat().subtreeRevision());
   }
 
-  private static Writes.Decision set(
-      String namespace, ChangeRequest request, PSortedMap<String, String> attributes) {
-    Path path = ChangeRequest.of(namespace, request.number());
-    return submit(
-        request.number(),
-        List.of(unchanged(namespace, request)),
-        List.of(new Change.SetAttributes(path, attributes)));
-  }
-
   /** Submits a transaction whose last change is to the request's node. */
-  static Writes.Decision submit(long number, List<Guard> guards, List<Change> changes) {
-    return submit(number, guards, changes, Backing.NONE);
-  }
-
-  private static Writes.Decision submit(
-      long number, List<Guard> guards, List<Change> changes, Backing backing) {
-    return new Writes.Decision.Submit(
-        new Command.Transact(guards, changes),
-        reply ->
-            Preconditions.written(reply, Outcome.Effect.REPLACED, null)
-                    instanceof Outcome.Written written
-                ? new Outcome.Requested(written.revision(), number, written.stat())
-                : reply instanceof Reply.Refused refused ? Writes.lasting(refused) : null,
-        backing);
+  static PlannedWrite submit(long number, List<Guard> guards, List<Change> changes) {
+    return new PlannedWrite(
+        guards,
+        changes,
+        done ->
+            new Outcome.Requested(
+                done.revision(),
+                number,
+                PlannedWrite.written(done, Outcome.Effect.REPLACED, true).stat()));
   }
 
   /**
@@ -432,7 +402,7 @@ public class ChangeRequests {
    * @param fences additional guards
    * @param audit the audit records to write with it
    */
-  Writes.Decision publication(
+  PlannedWrite publication(
       State state,
       String namespace,
       ChangeRequest request,
@@ -442,15 +412,10 @@ public class ChangeRequests {
     List<Guard> guards = new ArrayList<>(fences);
     guards.add(unchanged(namespace, request));
     List<Change> changes = new ArrayList<>();
-    Outcome.Refused fault = fault(state, namespace, request);
-    if (fault == null) {
-      fault = new JointPublication(publisher, state, namespace, request, guards, changes).add();
-    }
-    if (fault != null) {
-      return new Writes.Decision.Answer(fault);
-    }
+    Refused.throwIfPresent(fault(state, namespace, request));
+    new JointPublication(publisher, state, namespace, request, guards, changes).add();
     changes.addAll(audit);
     changes.addAll(request.ended(namespace, End.PUBLISHED));
-    return submit(request.number(), guards, changes, backing);
+    return submit(request.number(), guards, changes).withBacking(backing);
   }
 }

@@ -2,10 +2,12 @@ package dev.muster.config.review;
 
 import dev.muster.config.ConfigLimits;
 import dev.muster.config.Outcome;
+import dev.muster.config.Outcome.Refused;
+import dev.muster.config.PlannedWrite;
 import dev.muster.config.Quota;
-import dev.muster.config.Writes;
 import dev.muster.config.review.ChangeRequest.End;
 import dev.muster.config.review.ChangeRequests.Actor;
+import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;
@@ -15,7 +17,6 @@ import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
 /** Approves, rejects and comments on open change requests. */
@@ -35,10 +36,7 @@ public class ChangeReviews {
         number,
         actor,
         (state, request) -> {
-          Outcome.Refused refused = checkReviewer(request, version, actor, "approve");
-          if (refused != null) {
-            return new Writes.Decision.Answer(refused);
-          }
+          checkReviewer(request, version, actor, "approve");
           if (!request.approvals().containsKey(actor.name())) {
             Limits.atMost(
                 "request.approvals",
@@ -59,17 +57,19 @@ public class ChangeReviews {
         namespace,
         number,
         actor,
-        (state, request) ->
-            request.approvals().containsKey(actor.name())
-                ? setApprovals(
-                    namespace,
-                    request,
-                    request.unapproved(actor.name()),
-                    newComment(request, actor, "unapprove", message))
-                : Writes.refuse(
-                    Outcome.Reason.INAPPLICABLE_CHANGE,
-                    "'%s' has not approved version %d of change request %d."
-                        .formatted(actor.name(), request.version(), number)));
+        (state, request) -> {
+          if (!request.approvals().containsKey(actor.name())) {
+            throw new Refused(
+                ErrorCode.INAPPLICABLE_CHANGE,
+                "'%s' has not approved version %d of change request %d."
+                    .formatted(actor.name(), request.version(), number));
+          }
+          return setApprovals(
+              namespace,
+              request,
+              request.unapproved(actor.name()),
+              newComment(request, actor, "unapprove", message));
+        });
   }
 
   /** Closes a request without publishing it. Fails in the same cases as {@link #approve}. */
@@ -80,10 +80,7 @@ public class ChangeReviews {
         number,
         actor,
         (state, request) -> {
-          Outcome.Refused refused = checkReviewer(request, version, actor, "reject");
-          if (refused != null) {
-            return new Writes.Decision.Answer(refused);
-          }
+          checkReviewer(request, version, actor, "reject");
           List<Change> changes = new ArrayList<>(request.ended(namespace, End.REJECTED));
           changes.add(
               new Change.SetData(
@@ -106,28 +103,26 @@ public class ChangeReviews {
           Limits.atMost("request.comments", all.length(), ReviewComment.TOTAL_BYTES_MAX, "bytes");
           List<Guard> guards = new ArrayList<>();
           guards.add(ChangeRequests.unchanged(namespace, request));
-          Outcome.Refused full = Quota.demandRoom(state, namespace, 0, guards);
+          Quota.demandRoom(state, namespace, 0, guards);
           Change append = new Change.SetData(ChangeRequest.of(namespace, number), all);
-          return full == null
-              ? ChangeRequests.submit(number, guards, List.of(append))
-              : new Writes.Decision.Answer(full);
+          return ChangeRequests.submit(number, guards, List.of(append));
         });
   }
 
-  private static Outcome.@Nullable Refused checkReviewer(
+  private static void checkReviewer(
       ChangeRequest request, long version, Actor actor, String action) {
     if (request.version() != version) {
-      return request.versionConflict(version);
+      throw request.versionConflict(version);
     }
-    return request.makers().contains(actor.name())
-        ? new Outcome.Refused(
-            Outcome.Reason.OWN_REQUEST,
-            "You cannot %s a change request that you created or edited.".formatted(action))
-        : null;
+    if (request.makers().contains(actor.name())) {
+      throw new Refused(
+          ErrorCode.OWN_CHANGE_REQUEST,
+          "You cannot %s a change request that you created or edited.".formatted(action));
+    }
   }
 
   /** Drops a comment that does not fit, so that a flood of comments cannot block a reviewer. */
-  private static Writes.Decision setApprovals(
+  private static PlannedWrite setApprovals(
       String namespace,
       ChangeRequest request,
       PSortedMap<String, String> attributes,

@@ -1,14 +1,13 @@
 package dev.muster.config.review;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Outcome;
-import dev.muster.config.Writes;
+import dev.muster.config.Outcome.Refused;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
@@ -27,7 +26,7 @@ import org.pcollections.PSortedMap;
 
 /**
  * A namespace's required approvals and freeze windows, stored as attributes of its node. {@link
- * Writes} enforces them on every transaction, based on the paths that it changes.
+ * #enforce} checks them on every transaction, based on the paths that it changes.
  *
  * @param approvals how many a {@link ChangeRequest} needs; 0 allows direct publishing
  */
@@ -128,15 +127,14 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
   }
 
   /** Returns the error for a write at that time, or null if the namespace is not frozen then. */
-  Outcome.@Nullable Refused frozen(String namespace, long millis) {
+  @Nullable Refused frozen(String namespace, long millis) {
     for (Freeze freeze : freezes) {
       if (freeze.fromMillis <= millis && millis < freeze.untilMillis) {
         String until = Instant.ofEpochMilli(freeze.untilMillis).toString();
-        return new Outcome.Refused(
-            Outcome.Reason.FROZEN,
+        return new Refused(
+            ErrorCode.FROZEN,
             "Namespace '%s' is frozen until %s: %s.".formatted(namespace, until, freeze.reason)
                 + " An administrator can force-publish an urgent change request.",
-            -1,
             Map.of("until", until, "reason", freeze.reason));
       }
     }
@@ -155,40 +153,32 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
     FORCED
   }
 
-  /** Rejects a write that violates a rule, and guards any other against a change of the rule. */
-  public static Writes.Decision enforce(State state, Writes.Decision decision) {
-    if (!(decision instanceof Writes.Decision.Submit submit)) {
-      return decision;
-    }
-    Set<String> namespaces = changed(state, submit.command().changes());
-    if (namespaces.isEmpty()) {
-      return decision;
-    }
-    List<Guard> guards = new ArrayList<>(submit.command().guards());
-    for (String namespace : namespaces) {
-      Outcome.Refused refused = refusal(state, namespace, submit.backing());
-      if (refused != null) {
-        return new Writes.Decision.Answer(refused);
-      }
+  /**
+   * Checks a transaction against the rules of the namespaces that it changes.
+   *
+   * @return guards that those rules are unchanged at commit
+   * @throws Refused if the transaction violates a rule
+   */
+  public static List<Guard> enforce(State state, List<Change> changes, Backing backing) {
+    List<Guard> guards = new ArrayList<>();
+    for (String namespace : changed(state, changes)) {
+      Refused.throwIfPresent(refusal(state, namespace, backing));
       guards.add(unchanged(state, namespace));
     }
-    return new Writes.Decision.Submit(
-        new Command.Transact(guards, submit.command().changes()),
-        submit.outcome(),
-        submit.backing());
+    return guards;
   }
 
   /** Returns the error that a direct write would get now, or null if it is allowed. */
-  public static Outcome.@Nullable Refused refusal(State state, String namespace) {
+  public static @Nullable Refused refusal(State state, String namespace) {
     return refusal(state, namespace, Backing.NONE);
   }
 
   /** Returns the error that the next step of a rollout would get, or null if it is allowed. */
-  public static Outcome.@Nullable Refused refusal(State state, String namespace, RolloutPlan plan) {
+  public static @Nullable Refused refusal(State state, String namespace, RolloutPlan plan) {
     return refusal(state, namespace, backing(state, namespace, plan));
   }
 
-  private static Outcome.@Nullable Refused refusal(State state, String namespace, Backing backing) {
+  private static @Nullable Refused refusal(State state, String namespace, Backing backing) {
     Node node = NamespaceNodes.find(state, namespace); // absent while it is being created
     return node == null ? null : of(node).refusal(namespace, backing);
   }
@@ -201,14 +191,13 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
         : Backing.NONE;
   }
 
-  private Outcome.@Nullable Refused refusal(String namespace, Backing backing) {
+  private @Nullable Refused refusal(String namespace, Backing backing) {
     if (approvals > 0 && backing == Backing.NONE) {
-      return new Outcome.Refused(
-          Outcome.Reason.REVIEW_NEEDED,
+      return new Refused(
+          ErrorCode.REVIEW_NEEDED,
           ("Changes in namespace '%s' need %d approval%s. Create a change request, or ask a"
                   + " namespace administrator to set 'approvals' to 0.")
               .formatted(namespace, approvals, approvals == 1 ? "" : "s"),
-          -1,
           Map.of("approvals", approvals));
     }
     return backing == Backing.FORCED ? null : frozen(namespace, System.currentTimeMillis());

@@ -1,12 +1,12 @@
 package dev.muster.config.review;
 
-import dev.muster.config.Outcome;
 import dev.muster.config.Quota;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.Edit;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.ItemWriter;
 import dev.muster.config.item.Publication;
 import dev.muster.config.item.Publisher;
 import dev.muster.config.review.ChangeRequest.Item;
@@ -23,8 +23,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.pcollections.PSortedMap;
-import org.pcollections.TreePMap;
 
 /**
  * Builds the transaction that publishes all items of a change request or starts their rollouts. The
@@ -66,15 +64,15 @@ final class JointPublication {
     this.changes = changes;
   }
 
-  /** Adds all items, deletions first. Returns an error if they exceed the quota. */
-  Outcome.@Nullable Refused add() {
+  /** Adds all items, deletions first. Throws if they exceed the quota. */
+  void add() {
     guards.add(Schemas.unchanged(state, namespace));
     for (Item item : items) {
       Path path = Configs.path(namespace, item.name());
       Node present = Configs.asItem(state.tree().find(path));
       Rollouts.addEnd(state, namespace, item.name(), guards, changes);
       if (item.content() == null && present != null) {
-        Configs.addDeletion(state, path, present, publication, guards, changes);
+        ItemWriter.addDeletion(state, path, present, publication, guards, changes);
       }
     }
     int created = 0;
@@ -100,24 +98,24 @@ final class JointPublication {
         }
       }
     }
-    boolean onlyDeletes = items.stream().allMatch(Item::isDeletion);
-    return onlyDeletes ? null : Quota.demandRoom(state, namespace, created, guards);
+    if (!items.stream().allMatch(Item::isDeletion)) {
+      Quota.demandRoom(state, namespace, created, guards);
+    }
   }
 
   private void put(Path path, @Nullable Node node, Content content, ItemMetadata metadata) {
-    PSortedMap<String, String> attributes =
-        metadata.in(TreePMap.singleton(Configs.CONTENT_TYPE, content.type()));
+    Edit.Edition edition =
+        new Edit.Edition(content, metadata, Releases.Action.PUBLISHED, 0, Edit.Check.SCHEMAS, true);
     if (node != null
         && node.data().equals(content.data())
-        && node.attributes().equals(attributes)) {
+        && node.attributes().equals(edition.attributes())) {
       return; // unchanged, so no new release
     }
     if (path.depth() > 3) {
       // A deletion in this transaction may have removed the folder.
       changes.add(new Change.Ensure(path.parent(), Life.persistent()));
     }
-    Edit.Edition edition =
-        new Edit.Edition(content, metadata, Releases.Action.PUBLISHED, 0, Edit.Check.SCHEMAS, true);
-    Publisher.add(state, path, edition, attributes, publication, changes);
+
+    Publisher.add(state, path, edition, publication, changes);
   }
 }

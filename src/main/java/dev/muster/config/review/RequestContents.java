@@ -1,7 +1,7 @@
 package dev.muster.config.review;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Outcome;
+import dev.muster.config.Outcome.Refused;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
@@ -13,6 +13,7 @@ import dev.muster.config.review.ChangeRequest.Item;
 import dev.muster.config.review.ChangeRequests.PropertyEdit;
 import dev.muster.config.review.ChangeRequests.Proposal;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;
@@ -35,7 +36,7 @@ final class RequestContents {
   }
 
   /** Returns what prevents publishing the item, or null. */
-  Outcome.@Nullable Refused fault(State state, String namespace, Item item) {
+  @Nullable Refused fault(State state, String namespace, Item item) {
     if (item.moved(state, namespace)) {
       return baseMoved(
           state,
@@ -43,48 +44,47 @@ final class RequestContents {
           item.name(),
           "the change request was made. Review the diff and rebase it.");
     }
-    Outcome.Refused inProgress = Rollouts.inTheWay(state, namespace, item.name());
+    Refused inProgress = Rollouts.inTheWay(state, namespace, item.name());
     if (inProgress != null) {
       return inProgress;
     }
-    Outcome.Refused fault = faultOfContent(state, namespace, item);
+    Refused fault = faultOfContent(state, namespace, item);
     return fault == null && item.plan() != null ? faultOfSeal(state, namespace, item) : fault;
   }
 
-  private static Outcome.Refused baseMoved(
-      State state, String namespace, String item, String since) {
-    return new Outcome.Refused(
-        Outcome.Reason.BASE_MOVED,
+  private static Refused baseMoved(State state, String namespace, String item, String since) {
+    return new Refused(
+        ErrorCode.BASE_MOVED,
         "Item '%s' has changed since %s".formatted(item, since),
         Configs.revision(state, Configs.path(namespace, item)),
         Map.of("item", item));
   }
 
   /** A rollout keeps the item's metadata, so both must agree on whether the content is secret. */
-  private static Outcome.@Nullable Refused faultOfSeal(State state, String namespace, Item item) {
+  private static @Nullable Refused faultOfSeal(State state, String namespace, Item item) {
     Node present = Configs.find(state, namespace, item.name());
     Content content = item.content();
     return present == null
             || content == null
             || content.isSealed() == ItemMetadata.isSecret(present.attributes())
         ? null
-        : new Outcome.Refused(
-            Outcome.Reason.INAPPLICABLE_CHANGE,
+        : new Refused(
+            ErrorCode.INAPPLICABLE_CHANGE,
             "Item '%s' is no longer secret. Submit its content again.".formatted(item.name()));
   }
 
-  private Outcome.@Nullable Refused faultOfContent(State state, String namespace, Item item) {
+  private @Nullable Refused faultOfContent(State state, String namespace, Item item) {
     Content content = item.content();
     if (item.plan() != null && Configs.find(state, namespace, item.name()) == null) {
-      return Edits.unknown(namespace, item.name()).why(); // a rollout needs a stable version
+      return Refused.unknownItem(namespace, item.name()); // a rollout needs a stable version
     }
     return content == null || content.isSealed() // validated before it was encrypted
         ? null
         : publisher.fault(state, namespace, item.name(), content, item.metadata());
   }
 
-  /** Adds the items to the transaction that stores a request. Returns the first error, or null. */
-  Outcome.@Nullable Refused add(
+  /** Adds the items to the transaction that stores a request. Throws the first rejection. */
+  void add(
       State state,
       String namespace,
       Path request,
@@ -95,27 +95,22 @@ final class RequestContents {
     for (Proposal wish : wishes) {
       Node present = Configs.find(state, namespace, wish.item());
       if (wish.isDeletion() && present == null && wish.base() == null) {
-        return Edits.unknown(namespace, wish.item()).why();
+        throw Refused.unknownItem(namespace, wish.item());
       }
       Content content = wish.content();
       PropertyEdit property = wish.property();
       if (property != null) {
-        Edit.Result edited = edit(state, namespace, wish, property, present);
-        if (edited instanceof Edit.Impossible impossible) {
-          return impossible.why();
-        }
-        content = ((Edit.Edition) edited).content();
+        content = edit(state, namespace, wish, property, present).content();
       }
       bytes += content == null ? 0 : content.data().length();
       Limits.atMost("request.bytes", bytes, ConfigLimits.REQUEST_BYTES_MAX, "bytes");
       Item item = item(wish, content, present);
-      Outcome.Refused fault = faultOfContent(state, namespace, item);
+      Refused fault = faultOfContent(state, namespace, item);
       if (fault == null && present != null) {
         fault = faultOfPlan(item, ItemMetadata.of(present.attributes()));
       }
       if (fault != null) {
-        return new Outcome.Refused(
-            fault.reason(), item.name() + ": " + fault.detail(), fault.actual(), fault.facts());
+        throw fault.forItem(item.name());
       }
       if (content != null && item.metadata().isSecret()) {
         content = publisher.sealed(state, namespace, item.name(), content, guards, changes);
@@ -128,15 +123,13 @@ final class RequestContents {
               content == null ? Bytes.EMPTY : content.data(),
               item.attributes()));
     }
-    return null;
   }
 
-  private Edit.Result edit(
+  private Edit.Edition edit(
       State state, String namespace, Proposal wish, PropertyEdit property, @Nullable Node present) {
     Long base = wish.base();
     if (base != null && present != null && base != present.stat().modifiedRevision()) {
-      return new Edit.Impossible(
-          baseMoved(state, namespace, wish.item(), "revision " + base + ". Reload it."));
+      throw baseMoved(state, namespace, wish.item(), "revision " + base + ". Reload it.");
     }
     Publisher reader = property.mayReveal() ? publisher.revealing() : publisher;
     String value = property.value();
@@ -170,11 +163,11 @@ final class RequestContents {
     }
   }
 
-  private static Outcome.@Nullable Refused faultOfPlan(Item item, ItemMetadata present) {
+  private static @Nullable Refused faultOfPlan(Item item, ItemMetadata present) {
     return item.plan() == null || item.metadata().equals(present)
         ? null
-        : new Outcome.Refused(
-            Outcome.Reason.INAPPLICABLE_CHANGE,
+        : new Refused(
+            ErrorCode.INAPPLICABLE_CHANGE,
             "A rollout can only change the content. Change the metadata in a separate request.");
   }
 

@@ -4,10 +4,12 @@ import dev.muster.audit.Act;
 import dev.muster.audit.AuditTrail;
 import dev.muster.audit.Outbox;
 import dev.muster.config.Outcome;
-import dev.muster.config.Writes;
+import dev.muster.config.Outcome.Refused;
+import dev.muster.config.PlannedWrite;
 import dev.muster.config.review.ChangeRequests.Actor;
 import dev.muster.config.review.ChangeRule.Backing;
 import dev.muster.config.secret.Secrets;
+import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Node;
@@ -138,8 +140,7 @@ public final class ScheduledRequests implements LeaderTask {
             .whenComplete((done, failed) -> settled(due, under));
   }
 
-  private Writes.Decision publication(
-      State state, Scheduled due, ChangeRequest request, Guard fence) {
+  private PlannedWrite publication(State state, Scheduled due, ChangeRequest request, Guard fence) {
     Act act = act(due, request, Map.of());
     List<Change> audit = new ArrayList<>(AuditTrail.record(state, act));
     audit.addAll(Outbox.done(act));
@@ -153,8 +154,8 @@ public final class ScheduledRequests implements LeaderTask {
     return change(due, (state, request) -> missed(due, request, cut, fence))
         .thenCompose(
             outcome ->
-                outcome instanceof Outcome.Refused refused
-                        && refused.reason() == Outcome.Reason.DATA_BUDGET
+                outcome instanceof Refused refused
+                        && refused.code() == ErrorCode.DATA_BUDGET_EXCEEDED
                     ? change(due, (state, request) -> missedOverBudget(due, request, fence))
                     : CompletableFuture.completedFuture(outcome))
         .thenApply(
@@ -168,7 +169,7 @@ public final class ScheduledRequests implements LeaderTask {
             });
   }
 
-  private static Writes.Decision missed(
+  private static PlannedWrite missed(
       Scheduled due, ChangeRequest request, String why, Guard fence) {
     List<Change> changes = new ArrayList<>(Outbox.failed(act(due, request, Map.of("why", why))));
     changes.add(
@@ -178,8 +179,7 @@ public final class ScheduledRequests implements LeaderTask {
   }
 
   /** Unschedules the request with a reason short enough to fit into a full data budget. */
-  private static Writes.Decision missedOverBudget(
-      Scheduled due, ChangeRequest request, Guard fence) {
+  private static PlannedWrite missedOverBudget(Scheduled due, ChangeRequest request, Guard fence) {
     return ChangeRequests.submit(
         due.number,
         List.of(fence, ChangeRequests.unchanged(due.namespace, request)),
@@ -190,16 +190,18 @@ public final class ScheduledRequests implements LeaderTask {
 
   /** Runs the operation unless the request was rescheduled. */
   private CompletableFuture<Outcome> change(
-      Scheduled due, BiFunction<State, ChangeRequest, Writes.Decision> decide) {
+      Scheduled due, BiFunction<State, ChangeRequest, PlannedWrite> decide) {
     return requests.change(
         due.namespace,
         due.number,
         SCHEDULER,
-        (state, request) ->
-            request.atMillis() == due.atMillis
-                ? decide.apply(state, request)
-                : Writes.refuse(
-                    Outcome.Reason.REQUEST_CHANGED, "The change request was rescheduled."));
+        (state, request) -> {
+          if (request.atMillis() != due.atMillis) {
+            throw new Refused(
+                ErrorCode.CHANGE_REQUEST_CHANGED, "The change request was rescheduled.");
+          }
+          return decide.apply(state, request);
+        });
   }
 
   /** The audit event of a scheduled publication. */
@@ -222,11 +224,11 @@ public final class ScheduledRequests implements LeaderTask {
       LOG.debugf(cause, "Scheduled publication of a change request failed");
       return String.valueOf(cause.getMessage());
     }
-    if (!(outcome instanceof Outcome.Refused refused)) {
+    if (!(outcome instanceof Refused refused)) {
       return null;
     }
-    return switch (refused.reason()) {
-      case CONTENTION, REQUEST_CHANGED, REQUEST_ENDED -> null;
+    return switch (refused.code()) {
+      case CONTENTION, CHANGE_REQUEST_CHANGED, CHANGE_REQUEST_ENDED -> null;
       // The details can quote the content, and the stored reason remains if the item becomes
       // secret.
       case INVALID_CONTENT -> "The content of an item is invalid.";

@@ -1,11 +1,11 @@
 package dev.muster.config.rollout;
 
-import dev.muster.config.Outcome;
 import dev.muster.config.Writes;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.Edit;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.Preconditions;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.review.ChangeRule.Backing;
 import dev.muster.store.core.Change;
@@ -32,21 +32,19 @@ record Promotion(String namespace, String item, Precondition precondition, @Null
   record LastStep(RolloutPlan plan, List<Guard> guards, List<Change> changes) {}
 
   @Override
-  public Result of(State state, @Nullable Node present) {
+  public Edition of(State state, @Nullable Node present) {
     Rollout rollout = Rollouts.find(state, namespace, item);
     if (present == null || rollout == null) {
-      return new Impossible(Rollouts.none(item));
+      throw Rollouts.none(item);
     }
-    Outcome.@Nullable Refused unmet = Rollouts.unmet(precondition, item, rollout);
-    return unmet != null
-        ? new Impossible(unmet)
-        : new Edition(
-            Content.of(rollout.content()),
-            ItemMetadata.of(present.attributes()),
-            Releases.Action.PUBLISHED,
-            0,
-            Check.SCHEMAS,
-            true);
+    Preconditions.checkRollout(precondition, item, rollout);
+    return new Edition(
+        Content.of(rollout.content()),
+        ItemMetadata.of(present.attributes()),
+        Releases.Action.PUBLISHED,
+        0,
+        Check.SCHEMAS,
+        true);
   }
 
   @Override

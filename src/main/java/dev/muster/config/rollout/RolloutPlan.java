@@ -1,7 +1,7 @@
 package dev.muster.config.rollout;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.delivery.Deliveries;
+import dev.muster.config.DisplayText;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Limits;
 import java.util.Collections;
@@ -14,7 +14,7 @@ import org.pcollections.PSortedMap;
  * A rollout's audience and schedule. Immutable.
  *
  * @param failuresMax how many clients may report a failure; one more halts the rollout
- * @param service the service that the {@link HealthGate} watches; empty for none
+ * @param service the service that the health gate watches; empty for none
  * @param why the human-readable reason for a pause or halt; may be empty
  * @param approvals those of the {@code ChangeRequest} that started it, valid for all its steps
  */
@@ -69,7 +69,7 @@ public record RolloutPlan(
 
   /** Returns a copy with another pace. A long reason is truncated. */
   public RolloutPlan at(Pace other, String reason) {
-    String shortened = Deliveries.shortened(reason, ConfigLimits.ROLLOUT_WHY_CHARS_MAX);
+    String shortened = DisplayText.oneLine(reason, ConfigLimits.ROLLOUT_WHY_CHARS_MAX);
     return new RolloutPlan(audience, steps, failuresMax, service, other, shortened, approvals);
   }
 

@@ -3,10 +3,11 @@ package dev.muster.config.rollout;
 import dev.muster.audit.Act;
 import dev.muster.audit.Attempt;
 import dev.muster.audit.Outbox;
-import dev.muster.config.Outcome;
+import dev.muster.config.Outcome.Refused;
 import dev.muster.config.delivery.Deliveries;
 import dev.muster.config.review.ChangeRule;
 import dev.muster.config.rollout.RolloutPlan.Pace;
+import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
@@ -41,7 +42,7 @@ public final class RolloutProgress implements LeaderTask {
   private static final long HEALTH_INTERVAL_MILLIS = 1_000;
 
   private final ReplicatedStore store;
-  private final Rollouts rollouts;
+  private final RolloutWriter rollouts;
   private final HealthGate.Registry registry;
   private final LongSupplier clockMillis;
   private final Consumer<Attempt> journal;
@@ -67,7 +68,7 @@ public final class RolloutProgress implements LeaderTask {
       LongSupplier clockMillis,
       Consumer<Attempt> journal) {
     this.store = store;
-    this.rollouts = new Rollouts(store);
+    this.rollouts = new RolloutWriter(store);
     this.registry = registry;
     this.clockMillis = clockMillis;
     this.journal = journal;
@@ -129,8 +130,7 @@ public final class RolloutProgress implements LeaderTask {
     }
     var failures = Deliveries.failures(state, namespace, rollout.item(), rollout.revision());
     Integer next = rollout.next();
-    Outcome.Refused forbidden =
-        next == null ? null : ChangeRule.refusal(state, namespace, rollout.plan());
+    Refused forbidden = next == null ? null : ChangeRule.refusal(state, namespace, rollout.plan());
     if (failures.size() > rollout.plan().failuresMax()) {
       String why =
           "%d client(s) failed to apply the new content. %s: %s"
@@ -208,8 +208,7 @@ public final class RolloutProgress implements LeaderTask {
         .promote(namespace, rollout, fence, Outbox.done(act))
         .thenCompose(
             outcome ->
-                outcome instanceof Outcome.Refused refused
-                        && refused.reason() != Outcome.Reason.CONTENTION
+                outcome instanceof Refused refused && refused.code() != ErrorCode.CONTENTION
                     ? change(
                         List.of(fence),
                         namespace,

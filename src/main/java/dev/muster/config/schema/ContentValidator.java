@@ -3,10 +3,11 @@ package dev.muster.config.schema;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Outcome;
+import dev.muster.config.Outcome.Refused;
 import dev.muster.config.item.Content;
 import dev.muster.config.schema.Schemas.Schema;
 import dev.muster.config.schema.Schemas.Scope;
+import dev.muster.error.ErrorCode;
 import dev.muster.format.Format;
 import dev.muster.format.FormatException;
 import dev.muster.format.Problem;
@@ -68,29 +69,28 @@ public final class ContentValidator {
    * Checks imported or restored content. Unlike an empty request body, which is usually a mistake,
    * an empty JSON or XML item is legitimate here: Apollo and Consul have them.
    */
-  public static Outcome.@Nullable Refused syntaxUnlessBlank(String item, Content content) {
+  public static @Nullable Refused syntaxUnlessBlank(String item, Content content) {
     return content.isBlank() ? null : syntax(item, content);
   }
 
   /** Returns the syntax errors as a rejection, or null if there are none. */
-  public static Outcome.@Nullable Refused syntax(String item, Content content) {
+  public static @Nullable Refused syntax(String item, Content content) {
     Format format = content.requiredFormat(item);
     List<Problem> problems = Syntax.check(format, content.type(), content.data().array());
     if (problems.isEmpty()) {
       return null;
     }
 
-    return new Outcome.Refused(
-        Outcome.Reason.INVALID_CONTENT,
+    return new Refused(
+        ErrorCode.INVALID_CONTENT,
         "Invalid %s. %s".formatted(format, problems.get(0)),
-        -1,
         Map.of("format", format.contentType(), "problems", problems));
   }
 
   // ---- schemas
 
   /** Returns the schema violations as a rejection, or null if there are none. */
-  public Outcome.@Nullable Refused schemas(String item, List<Schema> covering, Content content) {
+  public @Nullable Refused schemas(String item, List<Schema> covering, Content content) {
     List<Violation> violations = new ArrayList<>();
     Reading reading = new Reading(item, content);
     for (Schema schema : covering) {
@@ -100,14 +100,13 @@ public final class ContentValidator {
       return null;
     }
     Violation first = violations.get(0);
-    return new Outcome.Refused(
-        Outcome.Reason.SCHEMA_VIOLATION,
+    return new Refused(
+        ErrorCode.SCHEMA_VIOLATION,
         "The content violates the schema of '%s': %s%s"
             .formatted(
                 first.schema(),
                 first.line() == 0 ? "" : "line " + first.line() + ": ",
                 first.message()),
-        -1,
         Map.of(
             "problems",
             violations.subList(0, Math.min(violations.size(), ConfigLimits.VIOLATIONS_MAX))));

@@ -1,11 +1,12 @@
 package dev.muster.config.schema;
 
 import dev.muster.config.ConfigLimits;
-import dev.muster.config.Outcome;
+import dev.muster.config.Outcome.Refused;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.schema.Schemas.Schema;
 import dev.muster.config.schema.Schemas.Scope;
+import dev.muster.error.ErrorCode;
 import dev.muster.format.Format;
 import dev.muster.format.schema.SchemaCheck;
 import dev.muster.store.core.Bytes;
@@ -58,7 +59,7 @@ final class ExistingItems {
   }
 
   /** Returns a rejection, or null if all items are valid or violations are allowed. */
-  Outcome.@Nullable Refused check(State state) {
+  @Nullable Refused check(State state) {
     Node node = state.tree().find(path);
     if (mayViolate || node == null) {
       return null;
@@ -74,14 +75,13 @@ final class ExistingItems {
     }
     return violations.isEmpty()
         ? null
-        : new Outcome.Refused(
-            Outcome.Reason.ITEMS_VIOLATE_SCHEMA,
+        : new Refused(
+            ErrorCode.ITEMS_VIOLATE_SCHEMA,
             "Item '"
                 + violations.get(0).item
                 + "' violates the schema: "
                 + violations.get(0).message()
                 + " Publish valid content first, or use ?existing=allow.",
-            -1,
             Map.of("problems", List.copyOf(violations)));
   }
 

@@ -1,35 +1,16 @@
 package dev.muster.config.schema;
 
-import dev.muster.config.ConfigLimits;
-import dev.muster.config.Namespaces;
-import dev.muster.config.Outcome;
-import dev.muster.config.ParseExecutor;
-import dev.muster.config.Quota;
-import dev.muster.config.Writes;
-import dev.muster.config.item.Configs;
-import dev.muster.config.item.Preconditions;
-import dev.muster.format.FormatException;
-import dev.muster.format.schema.SchemaCheck;
-import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
+import dev.muster.config.Outcome.Refused;
+import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Guard;
-import dev.muster.store.core.Life;
-import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
-import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.namespace.Segments;
-import dev.muster.store.replicated.Precondition;
-import dev.muster.store.replicated.ReplicatedStore;
-import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -40,8 +21,7 @@ import org.pcollections.TreePMap;
  * or {@code checkouts/x}. A schema is stored at {@code /muster/schemas/{namespace}/{target}}, with
  * the target encoded as one segment. An item must satisfy all schemas that cover it.
  */
-@Singleton
-public class Schemas {
+public final class Schemas {
   private static final Path ALL = Path.of("/muster/schemas");
   private static final String SCOPE = "scope";
 
@@ -52,6 +32,11 @@ public class Schemas {
     public String text() {
       return name().toLowerCase(Locale.ROOT);
     }
+
+    /** Returns the attributes of a schema's node. */
+    public PSortedMap<String, String> attributes() {
+      return TreePMap.singleton(SCOPE, text());
+    }
   }
 
   /** A schema in a namespace; its text is the node's data. */
@@ -60,18 +45,7 @@ public class Schemas {
   /** A page of schemas, sorted by encoded target. */
   public record Page(List<Schema> schemas, boolean more) {}
 
-  private final ReplicatedStore store;
-
-  public Schemas(ReplicatedStore store) {
-    this.store = store;
-  }
-
-  /** Returns a copy that writes through another store, such as a fenced one. */
-  public Schemas over(ReplicatedStore other) {
-    return new Schemas(other);
-  }
-
-  // ---- reading
+  private Schemas() {}
 
   public static Path of(String namespace) {
     return ALL.child(namespace);
@@ -140,136 +114,7 @@ public class Schemas {
         : new Guard.Unchanged(path, all.stat().subtreeRevision());
   }
 
-  // ---- writing
-
-  /**
-   * Sets a target's schema.
-   *
-   * @param json stored as is; rejected if it is not a valid schema
-   * @param existingMayViolate whether to defer validating existing items until their next publish
-   */
-  public CompletableFuture<Outcome> put(
-      String namespace,
-      String target,
-      Scope scope,
-      Bytes json,
-      boolean existingMayViolate,
-      Precondition precondition) {
-    Limits.atMost("schema.bytes", json.length(), ConfigLimits.SCHEMA_BYTES_MAX, "bytes");
-    Path path = of(namespace, target);
-    Configs.path(namespace, target); // Rejects an invalid item or folder name.
-    PSortedMap<String, String> attributes = TreePMap.singleton(SCOPE, scope.text());
-    return ParseExecutor.run(true, () -> SchemaCheck.compile(json.array()))
-        .thenCompose(
-            check -> {
-              ExistingItems existing =
-                  new ExistingItems(namespace, target, scope, check, existingMayViolate);
-              return Writes.run(
-                  store,
-                  ConfigLimits.EDIT_ATTEMPTS_MAX,
-                  state ->
-                      ParseExecutor.run(
-                          true,
-                          () ->
-                              put(
-                                  state,
-                                  namespace,
-                                  path,
-                                  json,
-                                  attributes,
-                                  existing,
-                                  precondition)));
-            })
-        .exceptionally(Schemas::invalid);
-  }
-
-  private static Outcome invalid(Throwable failed) {
-    Throwable cause = failed instanceof CompletionException ? failed.getCause() : failed;
-    if (!(cause instanceof FormatException malformed)) {
-      throw new CompletionException(cause);
-    }
-    return new Outcome.Refused(
-        Outcome.Reason.INVALID_SCHEMA,
-        String.valueOf(malformed.getMessage()),
-        -1,
-        Map.of("problems", malformed.problems()));
-  }
-
-  private static Writes.Decision put(
-      State state,
-      String namespace,
-      Path path,
-      Bytes json,
-      PSortedMap<String, String> attributes,
-      ExistingItems existing,
-      Precondition precondition) {
-    if (!NamespaceNodes.exists(state, namespace)) {
-      return Namespaces.unknown(namespace);
-    }
-    Node present = state.tree().find(path);
-    Writes.@Nullable Decision refused =
-        Preconditions.check(precondition, "the schema of '" + existing.target() + "'", present);
-    if (refused != null) {
-      return refused;
-    }
-    List<Guard> guards = new ArrayList<>(4);
-    guards.add(new Guard.Exists(NamespaceNodes.path(namespace)));
-    if (present != null && present.data().equals(json) && present.attributes().equals(attributes)) {
-      guards.add(new Guard.Modified(path, present.stat().modifiedRevision()));
-      return new Writes.Decision.Submit(
-          new Command.Transact(guards, List.of()),
-          reply -> Preconditions.written(reply, Outcome.Effect.UNCHANGED, present.stat()));
-    }
-    Node all = state.tree().find(of(namespace));
-    if (present == null && all != null) {
-      Limits.atMost(
-          "schemas", all.children().size() + 1L, ConfigLimits.SCHEMAS_MAX, "in a namespace");
-    }
-    Outcome.@Nullable Refused violated = existing.check(state);
-    if (violated != null) {
-      return new Writes.Decision.Answer(violated);
-    }
-    Outcome.@Nullable Refused full = Quota.demandRoom(state, namespace, false, guards);
-    if (full != null) {
-      return new Writes.Decision.Answer(full);
-    }
-    guards.add(unchanged(state, namespace));
-    existing.unchanged(state).ifPresent(guards::add);
-    List<Change> changes =
-        List.of(
-            new Change.Ensure(of(namespace), Life.persistent()),
-            new Change.Put(path, json, attributes));
-    return new Writes.Decision.Submit(
-        new Command.Transact(guards, changes),
-        reply ->
-            Preconditions.written(
-                reply, present == null ? Outcome.Effect.CREATED : Outcome.Effect.REPLACED, null));
-  }
-
-  public CompletableFuture<Outcome> delete(
-      String namespace, String target, Precondition precondition) {
-    Path path = of(namespace, target);
-    return Writes.run(
-        store,
-        state -> {
-          if (!NamespaceNodes.exists(state, namespace)) {
-            return Namespaces.unknown(namespace);
-          }
-          Node present = state.tree().find(path);
-          if (present == null) {
-            return Writes.refuse(
-                Outcome.Reason.UNKNOWN_SCHEMA, "No schema is set for '" + target + "'.");
-          }
-          Writes.@Nullable Decision refused =
-              Preconditions.check(precondition, "the schema of '" + target + "'", present);
-          if (refused != null) {
-            return refused;
-          }
-          return new Writes.Decision.Submit(
-              new Command.Transact(
-                  List.of(new Guard.Modified(path, present.stat().modifiedRevision())),
-                  List.of(new Change.Delete(path))),
-              Preconditions::deleted);
-        });
+  public static Refused notFound(String target) {
+    return new Refused(ErrorCode.UNKNOWN_SCHEMA, "No schema is set for '" + target + "'.");
   }
 }

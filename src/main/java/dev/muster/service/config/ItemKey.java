@@ -1,8 +1,8 @@
 package dev.muster.service.config;
 
 import dev.muster.access.Address;
+import dev.muster.config.Outcome.Refused;
 import dev.muster.config.item.Configs;
-import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Addresses;
 import dev.muster.service.NamespaceChecks;
@@ -24,8 +24,6 @@ public record ItemKey(String namespace, String name) {
   }
 
   public MusterException notFound() {
-    return new MusterException(
-        ErrorCode.UNKNOWN_ITEM,
-        "Item '" + name + "' does not exist in namespace '" + namespace + "'.");
+    return Refused.unknownItem(namespace, name);
   }
 }

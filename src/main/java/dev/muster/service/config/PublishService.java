@@ -1,9 +1,9 @@
 package dev.muster.service.config;
 
 import dev.muster.config.Outcome;
-import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.ItemWriter;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
@@ -19,10 +19,10 @@ import java.util.function.Supplier;
 /** Writes configuration items. Results warn about effective configurations that a write breaks. */
 @Singleton
 public class PublishService {
-  private final Configs configs;
+  private final ItemWriter configs;
   private final PublishWarnings warnings;
 
-  PublishService(Configs configs, PublishWarnings warnings) {
+  PublishService(ItemWriter configs, PublishWarnings warnings) {
     this.configs = configs;
     this.warnings = warnings;
   }

@@ -1,8 +1,8 @@
 package dev.muster.service.config;
 
 import dev.muster.access.Verb;
-import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemWriter;
 import dev.muster.config.secret.Secrets;
 import dev.muster.service.Call;
 import dev.muster.store.core.State;
@@ -42,8 +42,8 @@ public class SecretAccess {
   }
 
   /** Returns a writer that checks the call's fences and discloses only what the caller may see. */
-  public static Configs writer(Call call, ItemKey key, Configs configs) {
-    Configs fenced = call.fenced(configs, configs::over);
+  public static ItemWriter writer(Call call, ItemKey key, ItemWriter configs) {
+    ItemWriter fenced = call.fenced(configs, configs::over);
     return tryReveal(call, key) ? fenced.revealing() : fenced;
   }
 }

@@ -1,12 +1,13 @@
 package dev.muster.service.kv;
 
-import dev.muster.config.Outcome;
+import dev.muster.config.Outcome.Refused;
 import dev.muster.config.Quota;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.Edit;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.ItemWriter;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.item.Publisher;
@@ -75,7 +76,7 @@ final class KeyWrites {
   void delete(StoredKey stored, Publication publication) {
     List<Guard> needed = beginPublication(stored);
     Node item = Objects.requireNonNull(stored.item());
-    Configs.addDeletion(state, stored.id().path(), item, publication, needed, changes);
+    ItemWriter.addDeletion(state, stored.id().path(), item, publication, needed, changes);
     require(needed);
     leaveSession(stored);
     if (stored.lockNode() != null) {
@@ -104,7 +105,6 @@ final class KeyWrites {
         state,
         path,
         new Edit.Edition(content, metadata, Releases.Action.PUBLISHED, 0, Edit.Check.SCHEMAS, true),
-        metadata.in(TreePMap.singleton(Configs.CONTENT_TYPE, content.type())),
         publication,
         changes);
     created += stored.item() == null ? 1 : 0;
@@ -124,9 +124,8 @@ final class KeyWrites {
 
   Command.Transact build() {
     List<Guard> all = new ArrayList<>(guards);
-    Outcome.Refused full = publishes ? Quota.demandRoom(state, namespace, created, all) : null;
-    if (full != null) {
-      throw Outcomes.error(full);
+    if (publishes) {
+      Quota.demandRoom(state, namespace, created, all);
     }
     int leading = Math.min(all.size(), Limits.TRANSACTION_GUARDS_MAX);
     Stream<Change> rest = all.stream().skip(leading).map(Change.Require::new);
@@ -195,7 +194,7 @@ final class KeyWrites {
         .orElse(new Content(OPAQUE_TYPE, value));
   }
 
-  private static void reject(Outcome.@Nullable Refused refused, String item) {
+  private static void reject(@Nullable Refused refused, String item) {
     if (refused != null) {
       throw Outcomes.error(refused, item);
     }

@@ -12,13 +12,14 @@ import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
 import dev.muster.config.delivery.Deliveries.Recipient;
 import dev.muster.config.history.Releases;
-import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemWriter;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
-import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.rollout.RolloutWriter;
+import dev.muster.error.ErrorCode;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -83,7 +84,7 @@ class DeliveryRecorderTest {
 
   /** Returns the revision that has it. */
   private long put(String item, String content) {
-    new Configs(store)
+    new ItemWriter(store)
         .put("n", item, "text/plain", Bytes.utf8(content), Publication.ANONYMOUS, NONE)
         .join();
     return store.local().revision();
@@ -400,8 +401,8 @@ class DeliveryRecorderTest {
     CompletableFuture<Outcome> item = one.said("n", "y", "web", 7, null);
     CompletableFuture<Outcome> namespace = one.said("m", "a/x", "web", 7, null);
     pass();
-    assertEquals(Outcome.Reason.UNKNOWN_ITEM, ((Outcome.Refused) item.join()).reason());
-    assertEquals(Outcome.Reason.UNKNOWN_NAMESPACE, ((Outcome.Refused) namespace.join()).reason());
+    assertEquals(ErrorCode.UNKNOWN_ITEM, ((Outcome.Refused) item.join()).code());
+    assertEquals(ErrorCode.UNKNOWN_NAMESPACE, ((Outcome.Refused) namespace.join()).code());
   }
 
   @Test
@@ -412,8 +413,8 @@ class DeliveryRecorderTest {
     for (long never : new long[] {1, first - 1, first + 1, second + 1}) {
       CompletableFuture<Outcome> told = one.said("n", "y", "web", never, null);
       Outcome.Refused refused = (Outcome.Refused) told.join();
-      assertEquals(Outcome.Reason.UNKNOWN_RELEASE, refused.reason());
-      assertEquals(second, refused.actual());
+      assertEquals(ErrorCode.UNKNOWN_RELEASE, refused.code());
+      assertEquals(second, refused.member("actual"));
     }
     CompletableFuture<Outcome> former = one.said("n", "y", "web", first, null);
     CompletableFuture<Outcome> present = one.said("n", "y", "web", second, null);
@@ -424,7 +425,7 @@ class DeliveryRecorderTest {
 
   @Test
   void aRolloutThatIsOverMayHaveHadItsRevision() {
-    Rollouts rollouts = new Rollouts(store);
+    RolloutWriter rollouts = new RolloutWriter(store);
     put("y", "1");
     Content next = new Content("text/plain", Bytes.utf8("2"));
     Audience few = new Audience(5, Selector.all(), new TreeSet<>(), List.of());
@@ -441,7 +442,7 @@ class DeliveryRecorderTest {
   void aNodeThatIsBehindLearnsOfTheRevisionFirst() {
     long seen = put("y", "1");
     store.holdBack();
-    new Configs(store).put("n", "y", "text/plain", Bytes.utf8("2"), Publication.ANONYMOUS, NONE);
+    new ItemWriter(store).put("n", "y", "text/plain", Bytes.utf8("2"), Publication.ANONYMOUS, NONE);
     CompletableFuture<Outcome> told = one.said("n", "y", "web", seen + 1, null);
     pass();
     assertFalse(told.isDone());

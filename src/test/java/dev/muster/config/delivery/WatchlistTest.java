@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.config.Namespaces;
 import dev.muster.config.delivery.Watchlist.Difference;
 import dev.muster.config.item.Configs;
+import dev.muster.config.item.ItemWriter;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.store.core.Bytes;
@@ -39,7 +40,7 @@ class WatchlistTest {
   void differencesAreThoseOfEachItem(long seed) throws Exception {
     Random random = new Random(seed);
     try (LocalStore store = new LocalStore()) {
-      Configs configs = new Configs(store);
+      ItemWriter configs = new ItemWriter(store);
       new Namespaces(store).put("n", "", new Precondition.None()).get();
       new Namespaces(store).put("n-2", "", new Precondition.None()).get();
       List<State> states = new ArrayList<>();
@@ -87,7 +88,7 @@ class WatchlistTest {
     }
   }
 
-  private static void write(Configs configs, Random random) throws Exception {
+  private static void write(ItemWriter configs, Random random) throws Exception {
     String namespace = random.nextBoolean() ? "n" : "n-2";
     String name = NAMES.get(random.nextInt(NAMES.size()));
     if (random.nextInt(3) == 0) {

@@ -7,12 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
+import dev.muster.config.PlannedWrite;
 import dev.muster.config.Writes;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.Edit;
 import dev.muster.config.item.ItemMetadata;
-import dev.muster.config.item.Preconditions;
+import dev.muster.config.item.ItemWriter;
 import dev.muster.config.item.Publication;
 import dev.muster.config.item.Publisher;
 import dev.muster.store.core.Bytes;
@@ -44,7 +45,7 @@ class EvictingStoreTest {
   private final LocalStore store = new LocalStore(() -> 1, Runnable::run);
   private final Queue<Runnable> scans = new ArrayDeque<>();
   private final EvictingStore evicting = new EvictingStore(store, scans::add);
-  private final Configs configs = new Configs(evicting);
+  private final ItemWriter configs = new ItemWriter(evicting);
   private ReplicatedStore publishing = evicting;
   private int scansRun;
 
@@ -184,16 +185,13 @@ class EvictingStoreTest {
     Content content = new Content("text/plain", Bytes.utf8("x".repeat(bytes)));
     var edition =
         new Edit.Edition(content, metadata, Releases.Action.PUBLISHED, 0, Edit.Check.ALL, true);
-    var attributes = TreePMap.singleton(Configs.CONTENT_TYPE, content.type());
+
     return Writes.run(
         publishing,
         state -> {
           List<Change> changes = new ArrayList<>();
-          Publisher.add(
-              state, Configs.path("n", item), edition, attributes, Publication.ANONYMOUS, changes);
-          return new Writes.Decision.Submit(
-              new Command.Transact(List.of(), changes),
-              reply -> Preconditions.written(reply, Outcome.Effect.CREATED, null));
+          Publisher.add(state, Configs.path("n", item), edition, Publication.ANONYMOUS, changes);
+          return PlannedWrite.put(List.of(), changes, Outcome.Effect.CREATED);
         });
   }
 

@@ -8,8 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
 import dev.muster.config.Quota;
-import dev.muster.config.item.Configs;
+import dev.muster.config.item.ItemWriter;
 import dev.muster.config.item.Publication;
+import dev.muster.error.ErrorCode;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -32,7 +33,7 @@ class HistoryReaperTest {
   private long tenureMillis;
   private final LocalStore store = new LocalStore(() -> clockMillis, Runnable::run);
   private final Namespaces namespaces = new Namespaces(store);
-  private final Configs configs = new Configs(store);
+  private final ItemWriter configs = new ItemWriter(store);
   private final HistoryReaper reaper = new HistoryReaper(store, () -> clockMillis);
 
   @BeforeEach
@@ -242,8 +243,8 @@ class HistoryReaperTest {
       Outcome refused = namespaces.put("n", "", new Precondition.None()).join();
       assertTrue(
           refused instanceof Outcome.Refused why
-              && why.reason() == Outcome.Reason.NAMESPACE_NOT_GONE
-              && why.actual() == left,
+              && why.code() == ErrorCode.NAMESPACE_NOT_GONE
+              && Long.valueOf(left).equals(why.member("actual")),
           refused.toString());
       reaper.tick(++tenureMillis);
       assertTrue(remains() < left && left - remains() <= HistoryReaper.REMAINS_AT_ONCE_MAX);

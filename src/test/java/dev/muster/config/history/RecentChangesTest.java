@@ -10,6 +10,7 @@ import dev.muster.config.history.RecentChanges.Place;
 import dev.muster.config.history.RecentChanges.Selection;
 import dev.muster.config.history.RecentChanges.Wanted;
 import dev.muster.config.item.Configs;
+import dev.muster.config.item.ItemWriter;
 import dev.muster.config.item.Publication;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
@@ -40,7 +41,7 @@ class RecentChangesTest {
   private static final List<String> AUTHORS = List.of("", "ann", "bob");
 
   private final LocalStore store = new LocalStore();
-  private final Configs configs = new Configs(store);
+  private final ItemWriter configs = new ItemWriter(store);
 
   @AfterEach
   void close() {

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import dev.muster.config.Namespaces;
-import dev.muster.config.item.Configs;
+import dev.muster.config.item.ItemWriter;
 import dev.muster.config.item.Publication;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.replicated.LocalStore;
@@ -21,7 +21,7 @@ class ReleasesTest {
     try (LocalStore store = new LocalStore()) {
       assertEquals("١", "%d".formatted(1), "this locale has digits of its own");
       new Namespaces(store).put("n", "", new Precondition.None()).join();
-      new Configs(store)
+      new ItemWriter(store)
           .put(
               "n",
               "x",

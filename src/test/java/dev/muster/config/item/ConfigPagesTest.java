@@ -22,7 +22,7 @@ class ConfigPagesTest {
     Random random = new Random(seed);
     try (LocalStore store = new LocalStore()) {
       new Namespaces(store).put("n", "", new Precondition.None()).get();
-      Configs configs = new Configs(store);
+      ItemWriter configs = new ItemWriter(store);
       TreeSet<String> names = new TreeSet<>();
       for (int i = 0; i < 120; i++) {
         String name = name(random);

@@ -25,7 +25,7 @@ class RepeatedKeysTest {
   }
 
   private static Outcome publish(LocalStore store) {
-    return new Configs(store)
+    return new ItemWriter(store)
         .put(
             "shop",
             "a.properties",

@@ -19,6 +19,7 @@ import dev.muster.config.history.Retention;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.ItemWriter;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequests.Actor;
@@ -27,10 +28,13 @@ import dev.muster.config.review.ChangeRule.Freeze;
 import dev.muster.config.rollout.Audience;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutSteps;
+import dev.muster.config.rollout.RolloutWriter;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.config.schema.SchemaWriter;
 import dev.muster.config.schema.Schemas;
 import dev.muster.config.secret.Keys;
 import dev.muster.config.secret.Secrets;
+import dev.muster.error.ErrorCode;
 import dev.muster.format.selector.Selector;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.LimitExceededException;
@@ -65,8 +69,8 @@ class ChangeRequestsTest {
   private final ReplicatedStore slow = OvertakenStore.over(store, inBetween);
 
   private final Namespaces namespaces = new Namespaces(store);
-  private final Configs configs = new Configs(store);
-  private final Rollouts rollouts = new Rollouts(store);
+  private final ItemWriter configs = new ItemWriter(store);
+  private final RolloutWriter rollouts = new RolloutWriter(store);
   private final ChangeRequests requests = new ChangeRequests(store);
   private final ChangeReviews reviews = new ChangeReviews(requests);
 
@@ -109,7 +113,7 @@ class ChangeRequestsTest {
     return new Proposal(item, text == null ? null : content(text), MetadataChange.NONE, null, null);
   }
 
-  private static CompletableFuture<Outcome> put(Configs by, String item, String text) {
+  private static CompletableFuture<Outcome> put(ItemWriter by, String item, String text) {
     return by.put("n", item, content(text), MetadataChange.NONE, ANN, NONE);
   }
 
@@ -141,9 +145,9 @@ class ChangeRequestsTest {
     return node == null ? null : node.data().utf8();
   }
 
-  private static void assertRefused(Outcome.Reason reason, Outcome outcome) {
+  private static void assertRefused(ErrorCode reason, Outcome outcome) {
     Outcome.Refused refused = assertInstanceOf(Outcome.Refused.class, outcome, outcome::toString);
-    assertEquals(reason, refused.reason(), refused::detail);
+    assertEquals(reason, refused.code(), refused::detail);
   }
 
   // ---- the way of a request
@@ -154,10 +158,10 @@ class ChangeRequestsTest {
     put(configs, "a/kept/x", "1").join();
     demand(2);
     long number = make(to("a/old", null), to("a/new", "2"), to("a/kept/x", "2"));
-    assertRefused(Outcome.Reason.REVIEW_NEEDED, publish(number));
+    assertRefused(ErrorCode.REVIEW_NEEDED, publish(number));
     approve(number, "bob");
     approve(number, "bob"); // once more is not two
-    assertRefused(Outcome.Reason.REVIEW_NEEDED, publish(number));
+    assertRefused(ErrorCode.REVIEW_NEEDED, publish(number));
     approve(number, "carl");
     long before = store.local().revision();
     assertInstanceOf(Outcome.Requested.class, publish(number));
@@ -169,7 +173,7 @@ class ChangeRequestsTest {
     assertNotNull(release);
     assertEquals(new Publication("ann", "more\nchange request " + number), release.publication());
     assertEquals("published", find(number).state());
-    assertRefused(Outcome.Reason.REQUEST_ENDED, publish(number));
+    assertRefused(ErrorCode.CHANGE_REQUEST_ENDED, publish(number));
   }
 
   @Test
@@ -177,17 +181,17 @@ class ChangeRequestsTest {
     demand(1);
     long number = make(to("x", "1"));
     assertRefused(
-        Outcome.Reason.OWN_REQUEST, reviews.approve("n", number, 1, by("ann"), "").join());
+        ErrorCode.OWN_CHANGE_REQUEST, reviews.approve("n", number, 1, by("ann"), "").join());
     approve(number, "bob");
     // Bob adds something of his own: what Ann has asked for may still be in it.
     requests.revise("n", number, List.of(to("x", "2")), by("bob"), ANN).join();
-    assertRefused(Outcome.Reason.REVIEW_NEEDED, publish(number));
+    assertRefused(ErrorCode.REVIEW_NEEDED, publish(number));
     assertRefused(
-        Outcome.Reason.REQUEST_CHANGED, reviews.approve("n", number, 1, by("eve"), "").join());
+        ErrorCode.CHANGE_REQUEST_CHANGED, reviews.approve("n", number, 1, by("eve"), "").join());
     assertRefused(
-        Outcome.Reason.OWN_REQUEST, reviews.approve("n", number, 2, by("bob"), "").join());
+        ErrorCode.OWN_CHANGE_REQUEST, reviews.approve("n", number, 2, by("bob"), "").join());
     assertRefused(
-        Outcome.Reason.OWN_REQUEST, reviews.approve("n", number, 2, by("ann"), "").join());
+        ErrorCode.OWN_CHANGE_REQUEST, reviews.approve("n", number, 2, by("ann"), "").join());
     approve(number, "eve");
     assertInstanceOf(Outcome.Requested.class, publish(number));
     assertEquals("2", read("x"));
@@ -199,7 +203,7 @@ class ChangeRequestsTest {
     long number = make(to("x", "3"), to("y", "1"));
     approve(number, "bob");
     put(configs, "x", "2").join();
-    assertRefused(Outcome.Reason.BASE_MOVED, publish(number));
+    assertRefused(ErrorCode.BASE_MOVED, publish(number));
     requests.rebase("n", number, by("eve")).join();
     assertEquals(2, find(number).version());
     assertTrue(find(number).approvals().isEmpty());
@@ -230,7 +234,7 @@ class ChangeRequestsTest {
   void aWithdrawnRequestIsNeverPublished() {
     long number = make(to("x", "1"));
     requests.withdraw("n", number, by("ann")).join();
-    assertRefused(Outcome.Reason.REQUEST_ENDED, publish(number));
+    assertRefused(ErrorCode.CHANGE_REQUEST_ENDED, publish(number));
     assertNull(read("x"));
   }
 
@@ -239,7 +243,7 @@ class ChangeRequestsTest {
     long number = make(to("x.json", "{\"port\":99999}"));
     inBetween.add(
         () ->
-            new Schemas(store)
+            new SchemaWriter(store)
                 .put(
                     "n",
                     "x.json",
@@ -249,7 +253,7 @@ class ChangeRequestsTest {
                     NONE)
                 .join());
     assertRefused(
-        Outcome.Reason.SCHEMA_VIOLATION,
+        ErrorCode.SCHEMA_VIOLATION,
         new ChangeRequests(slow).publish("n", number, by("ann"), null).join());
   }
 
@@ -259,11 +263,11 @@ class ChangeRequestsTest {
     namespaces.put("n", new Namespaces.Wish("", Retention.Update.NONE, null, quota), NONE).join();
     put(configs, "x", "1").join();
     assertRefused(
-        Outcome.Reason.NAMESPACE_FULL, publish(make(to("a", "1"), to("b", "1"), to("c", "1"))));
+        ErrorCode.NAMESPACE_FULL, publish(make(to("a", "1"), to("b", "1"), to("c", "1"))));
     long number = make(to("a", "1"), to("b", "1"));
     inBetween.add(() -> put(configs, "y", "1").join());
     assertRefused(
-        Outcome.Reason.NAMESPACE_FULL,
+        ErrorCode.NAMESPACE_FULL,
         new ChangeRequests(slow).publish("n", number, by("ann"), null).join());
   }
 
@@ -271,8 +275,8 @@ class ChangeRequestsTest {
 
   /** Every way to change what clients are given, by way of a ledger that is late. */
   private Map<String, Supplier<CompletableFuture<Outcome>>> ways(ReplicatedStore by) {
-    Configs some = new Configs(by);
-    Rollouts others = new Rollouts(by);
+    ItemWriter some = new ItemWriter(by);
+    RolloutWriter others = new RolloutWriter(by);
     Audience all = new Audience(100, Selector.all(), new TreeSet<>(), List.of());
     Map<String, Supplier<CompletableFuture<Outcome>>> ways = new LinkedHashMap<>();
     ways.put("put", () -> put(some, "x.json", "{\"a\":2}"));
@@ -339,7 +343,7 @@ class ChangeRequestsTest {
     ways(store)
         .forEach(
             (name, way) -> {
-              assertRefused(Outcome.Reason.REVIEW_NEEDED, way.get().join());
+              assertRefused(ErrorCode.REVIEW_NEEDED, way.get().join());
               assertEquals(given, given(), name);
             });
     assertInstanceOf(Outcome.Deleted.class, rollouts.drop("n", "rolled", NONE).join());
@@ -351,10 +355,10 @@ class ChangeRequestsTest {
     prepare();
     demand(1);
     for (boolean force : new boolean[] {false, true}) {
-      assertRefused(Outcome.Reason.REVIEW_NEEDED, namespaces.delete("n", force, NONE).join());
+      assertRefused(ErrorCode.REVIEW_NEEDED, namespaces.delete("n", force, NONE).join());
     }
     demand(0);
-    assertRefused(Outcome.Reason.NAMESPACE_NOT_EMPTY, namespaces.delete("n", false, NONE).join());
+    assertRefused(ErrorCode.NAMESPACE_NOT_EMPTY, namespaces.delete("n", false, NONE).join());
     assertInstanceOf(Outcome.Deleted.class, namespaces.delete("n", true, NONE).join());
   }
 
@@ -370,8 +374,7 @@ class ChangeRequestsTest {
         inBetween.add(() -> demand(freezes.length == 0 ? 1 : 0, freezes));
         Outcome outcome = ways(slow).get(name).get().join();
         assertTrue(inBetween.isEmpty(), name);
-        assertRefused(
-            freezes.length == 0 ? Outcome.Reason.REVIEW_NEEDED : Outcome.Reason.FROZEN, outcome);
+        assertRefused(freezes.length == 0 ? ErrorCode.REVIEW_NEEDED : ErrorCode.FROZEN, outcome);
         assertEquals(given, given(), name);
       }
     }
@@ -384,7 +387,7 @@ class ChangeRequestsTest {
     approve(number, "bob");
     inBetween.add(() -> demand(2));
     assertRefused(
-        Outcome.Reason.REVIEW_NEEDED,
+        ErrorCode.REVIEW_NEEDED,
         new ChangeRequests(slow).publish("n", number, by("ann"), null).join());
     assertNull(read("x"));
   }
@@ -398,7 +401,7 @@ class ChangeRequestsTest {
     inBetween.add(
         () -> requests.revise("n", number, List.of(to("x", "bad")), by("eve"), ANN).join());
     assertRefused(
-        Outcome.Reason.REVIEW_NEEDED,
+        ErrorCode.REVIEW_NEEDED,
         new ChangeRequests(slow).publish("n", number, by("ann"), null).join());
     assertNull(read("x"));
   }
@@ -408,11 +411,10 @@ class ChangeRequestsTest {
     demand(1, now());
     long number = make(to("x", "1"));
     approve(number, "bob");
-    assertRefused(Outcome.Reason.FROZEN, publish(number));
+    assertRefused(ErrorCode.FROZEN, publish(number));
     var act = new dev.muster.audit.Act("change-request.force", "n", "ann", "", "", Map.of());
     long other = make(to("y", "1"));
-    assertRefused(
-        Outcome.Reason.REVIEW_NEEDED, requests.publish("n", other, by("ann"), act).join());
+    assertRefused(ErrorCode.REVIEW_NEEDED, requests.publish("n", other, by("ann"), act).join());
     assertInstanceOf(Outcome.Requested.class, requests.publish("n", number, by("ann"), act).join());
     assertEquals("1", read("x"));
   }
@@ -483,11 +485,11 @@ class ChangeRequestsTest {
             new Proposal("canary", content("clear"), MetadataChange.NONE, null, plan));
     MetadataChange secret = new MetadataChange(null, null, null, true);
     for (String item : List.of("x", "deleted", "canary")) {
-      new Configs(store, secrets).put("n", item, content("hunter2"), secret, ANN, NONE).join();
+      new ItemWriter(store, secrets).put("n", item, content("hunter2"), secret, ANN, NONE).join();
     }
     configs.delete("n", "deleted", ANN, NONE).join();
     find(number).items().forEach(item -> assertTrue(item.moved(store.local(), "n"), item.name()));
-    assertRefused(Outcome.Reason.BASE_MOVED, publish(number));
+    assertRefused(ErrorCode.BASE_MOVED, publish(number));
 
     some.rebase("n", number, by("ann")).join();
     find(number).items().forEach(item -> assertTrue(item.content().isSealed(), item.name()));
@@ -504,9 +506,9 @@ class ChangeRequestsTest {
     long number = make(to("x", "1"));
     requests.schedule("n", number, System.currentTimeMillis() + HOUR, by("ann")).join();
     assertRefused(
-        Outcome.Reason.OWN_REQUEST, reviews.reject("n", number, 1, by("ann"), "no").join());
+        ErrorCode.OWN_CHANGE_REQUEST, reviews.reject("n", number, 1, by("ann"), "no").join());
     assertRefused(
-        Outcome.Reason.REQUEST_CHANGED, reviews.reject("n", number, 2, by("bob"), "no").join());
+        ErrorCode.CHANGE_REQUEST_CHANGED, reviews.reject("n", number, 2, by("bob"), "no").join());
     reviews.reject("n", number, 1, by("bob"), "no").join();
     ChangeRequest rejected = find(number);
     assertEquals("rejected", rejected.state());
@@ -523,10 +525,11 @@ class ChangeRequestsTest {
     ChangeRequests late = new ChangeRequests(slow);
     approve(number, "bob");
     inBetween.add(() -> reviews.unapprove("n", number, by("bob"), "").join());
-    assertRefused(Outcome.Reason.REVIEW_NEEDED, late.publish("n", number, by("ann"), null).join());
+    assertRefused(ErrorCode.REVIEW_NEEDED, late.publish("n", number, by("ann"), null).join());
     approve(number, "bob");
     inBetween.add(() -> reviews.reject("n", number, 1, by("eve"), "no").join());
-    assertRefused(Outcome.Reason.REQUEST_ENDED, late.publish("n", number, by("ann"), null).join());
+    assertRefused(
+        ErrorCode.CHANGE_REQUEST_ENDED, late.publish("n", number, by("ann"), null).join());
     assertNull(read("x"));
   }
 

@@ -15,6 +15,7 @@ import dev.muster.config.history.Retention;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.ItemWriter;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequests.Actor;
@@ -24,7 +25,9 @@ import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.Pace;
 import dev.muster.config.rollout.RolloutProgress;
 import dev.muster.config.rollout.RolloutSteps;
+import dev.muster.config.rollout.RolloutWriter;
 import dev.muster.config.rollout.Rollouts;
+import dev.muster.error.ErrorCode;
 import dev.muster.format.selector.Selector;
 import dev.muster.service.config.rollout.RegisteredInstances;
 import dev.muster.store.core.Bytes;
@@ -50,8 +53,8 @@ class RequestedRolloutsTest {
 
   private long clockMillis = 1_000_000;
   private final LocalStore store = new LocalStore(() -> clockMillis, Runnable::run);
-  private final Configs configs = new Configs(store);
-  private final Rollouts rollouts = new Rollouts(store);
+  private final ItemWriter configs = new ItemWriter(store);
+  private final RolloutWriter rollouts = new RolloutWriter(store);
   private final ChangeRequests requests = new ChangeRequests(store);
   private final RolloutProgress progress =
       new RolloutProgress(store, new RegisteredInstances(), () -> clockMillis, any -> {});
@@ -95,7 +98,7 @@ class RequestedRolloutsTest {
   private void begin() {
     Outcome made = make("x", MetadataChange.NONE);
     long number = assertInstanceOf(Outcome.Requested.class, made, made::toString).number();
-    assertRefused(Outcome.Reason.REVIEW_NEEDED, publish(number));
+    assertRefused(ErrorCode.REVIEW_NEEDED, publish(number));
     new ChangeReviews(requests).approve("n", number, 1, new Actor("bob", any -> {}), "").join();
     assertInstanceOf(Outcome.Requested.class, publish(number));
   }
@@ -120,9 +123,9 @@ class RequestedRolloutsTest {
     return rollouts.change("n", "x", plan -> plan.at(pace, ""), NONE).join();
   }
 
-  private static void assertRefused(Outcome.Reason reason, Outcome outcome) {
+  private static void assertRefused(ErrorCode reason, Outcome outcome) {
     Outcome.Refused refused = assertInstanceOf(Outcome.Refused.class, outcome, outcome::toString);
-    assertEquals(reason, refused.reason(), refused::detail);
+    assertEquals(reason, refused.code(), refused::detail);
   }
 
   @Test
@@ -153,9 +156,9 @@ class RequestedRolloutsTest {
   void whatNobodyHasApprovedIsRefused() {
     begin();
     assertRefused(
-        Outcome.Reason.REVIEW_NEEDED,
+        ErrorCode.REVIEW_NEEDED,
         rollouts.change("n", "x", plan -> plan.with(plan.audience().with(50)), NONE).join());
-    assertRefused(Outcome.Reason.REVIEW_NEEDED, rollouts.promote("n", "x", ANN, NONE).join());
+    assertRefused(ErrorCode.REVIEW_NEEDED, rollouts.promote("n", "x", ANN, NONE).join());
     assertEquals(5, plan().audience().percent());
   }
 
@@ -166,7 +169,7 @@ class RequestedRolloutsTest {
     pass(10 * MINUTE);
     assertEquals(Pace.PAUSED, plan().pace());
     assertTrue(plan().why().contains("need 2 approvals"), plan()::why);
-    assertRefused(Outcome.Reason.REVIEW_NEEDED, change(Pace.RUNNING));
+    assertRefused(ErrorCode.REVIEW_NEEDED, change(Pace.RUNNING));
   }
 
   @Test
@@ -188,7 +191,7 @@ class RequestedRolloutsTest {
     long number = ((Outcome.Requested) make("x", MetadataChange.NONE)).number();
     Act act = new Act("change-request.force-publish", "x", "ann", "", "", Map.of());
     assertRefused(
-        Outcome.Reason.INAPPLICABLE_CHANGE,
+        ErrorCode.INAPPLICABLE_CHANGE,
         requests.publish("n", number, new Actor("ann", any -> {}), act).join());
   }
 
@@ -205,9 +208,8 @@ class RequestedRolloutsTest {
 
   @Test
   void onlyAContentOfAnItemThatIsThereIsRolledOut() {
-    assertRefused(Outcome.Reason.UNKNOWN_ITEM, make("new", MetadataChange.NONE));
+    assertRefused(ErrorCode.UNKNOWN_ITEM, make("new", MetadataChange.NONE));
     assertRefused(
-        Outcome.Reason.INAPPLICABLE_CHANGE,
-        make("x", new MetadataChange("team-web", null, null, null)));
+        ErrorCode.INAPPLICABLE_CHANGE, make("x", new MetadataChange("team-web", null, null, null)));
   }
 }

@@ -11,8 +11,8 @@ import dev.muster.audit.Outbox;
 import dev.muster.config.Namespaces;
 import dev.muster.config.Outcome;
 import dev.muster.config.history.Releases;
-import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemWriter;
 import dev.muster.config.item.MetadataChange;
 import dev.muster.config.item.Publication;
 import dev.muster.config.review.ChangeRequests.Actor;
@@ -47,7 +47,7 @@ class ScheduledRequestsTest {
   private long jumped;
   private final LocalStore store = new LocalStore(this::clock, Runnable::run);
   private final ChangeRequests requests = new ChangeRequests(store);
-  private final Configs configs = new Configs(store);
+  private final ItemWriter configs = new ItemWriter(store);
 
   private final List<Attempt> journal = new ArrayList<>();
   private final Outbox outbox =

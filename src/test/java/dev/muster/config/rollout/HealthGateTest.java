@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.muster.config.Namespaces;
 import dev.muster.config.delivery.DeliveryRecorder;
-import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemWriter;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.RolloutPlan.Pace;
 import dev.muster.discovery.Health;
@@ -49,7 +49,7 @@ class HealthGateTest {
   @BeforeEach
   void publish() {
     new Namespaces(store).put("n", "", NONE).join();
-    new Configs(store)
+    new ItemWriter(store)
         .put("n", "x", "text/plain", Bytes.utf8("1"), Publication.ANONYMOUS, NONE)
         .join();
     progress.begin(new LeaderTerm(put(LeaderTerm.PATH, Bytes.EMPTY, TreePMap.empty())));
@@ -124,7 +124,7 @@ class HealthGateTest {
     var plan =
         RolloutPlan.of(RolloutSteps.parse("5:1m,50:1h,100"), Selector.all(), failuresMax)
             .gatedBy("cart");
-    new Rollouts(store)
+    new RolloutWriter(store)
         .put(
             "n",
             "x",

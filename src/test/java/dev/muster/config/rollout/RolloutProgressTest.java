@@ -14,8 +14,10 @@ import dev.muster.config.delivery.DeliveryRecorder;
 import dev.muster.config.history.Releases;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
+import dev.muster.config.item.ItemWriter;
 import dev.muster.config.item.Publication;
 import dev.muster.config.rollout.RolloutPlan.Pace;
+import dev.muster.config.schema.SchemaWriter;
 import dev.muster.config.schema.Schemas;
 import dev.muster.format.selector.Selector;
 import dev.muster.service.config.rollout.RegisteredInstances;
@@ -47,8 +49,8 @@ class RolloutProgressTest {
 
   private long clockMillis = 1_000_000;
   private final LocalStore store = new LocalStore(() -> clockMillis, Runnable::run);
-  private final Configs configs = new Configs(store);
-  private final Rollouts rollouts = new Rollouts(store);
+  private final ItemWriter configs = new ItemWriter(store);
+  private final RolloutWriter rollouts = new RolloutWriter(store);
   private final DeliveryRecorder deliveries =
       new DeliveryRecorder(
           store, "here", () -> clockMillis, (task, delayMillis) -> task.run(), () -> {});
@@ -264,7 +266,7 @@ class RolloutProgressTest {
   void whatCannotBePublishedWaitsForSomebody() throws Exception {
     roll("5:10m,100", 0);
     Bytes schema = Bytes.utf8("{\"type\":\"object\"}");
-    new Schemas(store).put("n", "x", Schemas.Scope.ITEM, schema, true, NONE).join();
+    new SchemaWriter(store).put("n", "x", Schemas.Scope.ITEM, schema, true, NONE).join();
     pass(10 * MINUTE);
     Await.until("it waits", () -> rollout().plan().pace() == Pace.PAUSED); // a worker looks
     assertTrue(rollout().plan().why().contains("object"), rollout().plan()::why);

@@ -6,6 +6,7 @@ import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ContentDiff;
 import dev.muster.config.item.ItemMetadata;
+import dev.muster.config.item.ItemWriter;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.format.diff.TextDiff;
@@ -29,11 +30,11 @@ import org.jspecify.annotations.Nullable;
 /** Compares a release with another one or with unpublished content. Release 0 is empty. */
 @Singleton
 public class DiffService {
-  private final Configs configs;
+  private final ItemWriter configs;
   private final BlockingQueries queries;
   private final SecretAccess secrets;
 
-  DiffService(Configs configs, BlockingQueries queries, SecretAccess secrets) {
+  DiffService(ItemWriter configs, BlockingQueries queries, SecretAccess secrets) {
     this.configs = configs;
     this.queries = queries;
     this.secrets = secrets;

@@ -3,7 +3,7 @@ package dev.muster.service.config.history;
 import dev.muster.config.history.Histories;
 import dev.muster.config.history.Releases;
 import dev.muster.config.history.Releases.Release;
-import dev.muster.config.item.Configs;
+import dev.muster.config.item.ItemWriter;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
@@ -26,7 +26,6 @@ import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.Precondition;
-import dev.muster.store.replicated.ReplicatedStore;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.time.Instant;
@@ -37,19 +36,18 @@ import org.jspecify.annotations.Nullable;
 /** Lists, restores and purges the releases of items, including deleted items. */
 @Singleton
 public class HistoryService {
-  private final ReplicatedStore store;
-  private final Configs configs;
+
+  private final ItemWriter configs;
   private final BlockingQueries queries;
   private final NamespaceQueries lists;
   private final PublishWarnings warnings;
 
   HistoryService(
-      ReplicatedStore store,
-      Configs configs,
+      ItemWriter configs,
       BlockingQueries queries,
       NamespaceQueries lists,
       PublishWarnings warnings) {
-    this.store = store;
+
     this.configs = configs;
     this.queries = queries;
     this.lists = lists;
@@ -157,7 +155,7 @@ public class HistoryService {
             () ->
                 Uni.createFrom()
                     .completionStage(
-                        Histories.purge(store, key.namespace(), key.name(), precondition))
+                        configs.purgeHistory(key.namespace(), key.name(), precondition))
                     .map(outcome -> Outcomes.deleted(outcome, key.name())));
   }
 

@@ -1,7 +1,7 @@
 package dev.muster.service.config.review;
 
 import dev.muster.access.Verb;
-import dev.muster.config.Outcome;
+import dev.muster.config.Outcome.Refused;
 import dev.muster.config.review.ChangeRequest;
 import dev.muster.config.review.ChangeRequests;
 import dev.muster.config.review.ReviewComment;
@@ -13,7 +13,6 @@ import dev.muster.service.Call;
 import dev.muster.service.Cursor;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.Versioned;
-import dev.muster.service.config.Outcomes;
 import dev.muster.service.config.PublishWarnings;
 import dev.muster.service.namespace.NamespaceQueries;
 import dev.muster.service.watch.BlockingQueries;
@@ -130,10 +129,10 @@ public class ChangeRequestQueries {
     boolean open = request.ended() == null;
     List<RequestedItem> changes = new ArrayList<>();
     for (ChangeRequest.Item item : request.items()) {
-      Outcome.Refused rejection = open ? requests.fault(state, namespace, item) : null;
+      Refused rejection = open ? requests.fault(state, namespace, item) : null;
       changes.add(RequestedItem.of(state, namespace, item, open, rejection));
     }
-    Outcome.Refused blocked = open ? requests.fault(state, namespace, request) : null;
+    Refused blocked = open ? requests.fault(state, namespace, request) : null;
     if (open && blocked == null) {
       blocked = ChangeRequests.frozen(state, namespace);
     }
@@ -142,7 +141,7 @@ public class ChangeRequestQueries {
         RequestSummary.of(request),
         changes,
         request.comments().stream().map(RequestComment::of).toList(),
-        blocked == null ? null : Outcomes.error(blocked).code().text(),
+        blocked == null ? null : blocked.code().text(),
         blocked == null ? null : blocked.detail(),
         open ? warnings.find(call, state, namespace, request) : List.of());
   }

@@ -1,6 +1,6 @@
 package dev.muster.service.config.review;
 
-import dev.muster.config.Outcome;
+import dev.muster.config.Outcome.Refused;
 import dev.muster.config.item.Configs;
 import dev.muster.config.item.Content;
 import dev.muster.config.item.ContentDiff;
@@ -75,7 +75,7 @@ public record RequestedItem(
       String namespace,
       ChangeRequest.Item item,
       boolean open,
-      Outcome.@Nullable Refused rejection) {
+      @Nullable Refused rejection) {
     Node current = Configs.find(state, namespace, item.name());
     Content content = item.content();
     boolean secret = (content != null && content.isSealed()) || item.becameSecret(state, namespace);

@@ -9,8 +9,8 @@ import dev.muster.config.rollout.Audience.Recipient;
 import dev.muster.config.rollout.Rollout;
 import dev.muster.config.rollout.RolloutPlan;
 import dev.muster.config.rollout.RolloutPlan.Pace;
+import dev.muster.config.rollout.RolloutWriter;
 import dev.muster.config.rollout.Rollouts;
-import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 /** Manages canary rollouts. Preconditions apply to the rollout, not to its item. */
 @Singleton
 public class RolloutService {
-  private final Rollouts rollouts;
+  private final RolloutWriter rollouts;
   private final BlockingQueries queries;
   private final NamespaceQueries lists;
   private final ClusterListeners listeners;
@@ -59,7 +59,7 @@ public class RolloutService {
   private final PublishWarnings warnings;
 
   RolloutService(
-      Rollouts rollouts,
+      RolloutWriter rollouts,
       BlockingQueries queries,
       NamespaceQueries lists,
       ClusterListeners listeners,
@@ -133,8 +133,7 @@ public class RolloutService {
           NamespaceChecks.requireExists(state, key.namespace());
           Rollout rollout = Rollouts.find(state, key.namespace(), key.name());
           if (rollout == null) {
-            String detail = "Item '" + key.name() + "' has no rollout in progress.";
-            return Observation.absent(() -> new MusterException(ErrorCode.UNKNOWN_ROLLOUT, detail));
+            return Observation.absent(() -> Rollouts.none(key.name()));
           }
           long version = rollout.node().stat().modifiedRevision();
           return Observation.of(version, () -> detail(call, state, key, rollout, client))
@@ -213,7 +212,7 @@ public class RolloutService {
             outcome -> Outcomes.deleted(outcome, key.name()));
   }
 
-  private Rollouts fenced(Call call) {
+  private RolloutWriter fenced(Call call) {
     return call.fenced(rollouts, rollouts::over);
   }
 

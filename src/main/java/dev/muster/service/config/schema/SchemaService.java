@@ -2,9 +2,8 @@ package dev.muster.service.config.schema;
 
 import dev.muster.access.Verb;
 import dev.muster.config.Outcome;
+import dev.muster.config.schema.SchemaWriter;
 import dev.muster.config.schema.Schemas;
-import dev.muster.error.ErrorCode;
-import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Addresses;
 import dev.muster.service.Call;
@@ -35,11 +34,11 @@ import org.jspecify.annotations.Nullable;
  */
 @Singleton
 public class SchemaService {
-  private final Schemas schemas;
+  private final SchemaWriter schemas;
   private final BlockingQueries queries;
   private final NamespaceQueries lists;
 
-  SchemaService(Schemas schemas, BlockingQueries queries, NamespaceQueries lists) {
+  SchemaService(SchemaWriter schemas, BlockingQueries queries, NamespaceQueries lists) {
     this.schemas = schemas;
     this.queries = queries;
     this.lists = lists;
@@ -116,16 +115,15 @@ public class SchemaService {
             outcome -> Outcomes.deleted(outcome, target.name()));
   }
 
-  private Schemas fenced(Call call) {
-    return call.fenced(schemas, schemas::over);
+  private SchemaWriter fenced(Call call) {
+    return call.fenced(schemas, SchemaWriter::new);
   }
 
   private static Observation<SchemaDocument> observe(State state, ItemKey target) {
     NamespaceChecks.requireExists(state, target.namespace());
     var schema = Schemas.find(state, target.namespace(), target.name());
     if (schema == null) {
-      String detail = "No schema is set for '" + target.name() + "'.";
-      return Observation.absent(() -> new MusterException(ErrorCode.UNKNOWN_SCHEMA, detail));
+      return Observation.absent(() -> Schemas.notFound(target.name()));
     }
     return Observation.of(
         schema.node().stat().modifiedRevision(),

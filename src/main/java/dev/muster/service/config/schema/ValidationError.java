@@ -1,6 +1,6 @@
 package dev.muster.service.config.schema;
 
-import dev.muster.config.Outcome;
+import dev.muster.config.Outcome.Refused;
 import dev.muster.config.schema.Violation;
 import dev.muster.format.Problem;
 import java.util.List;
@@ -18,8 +18,8 @@ public record ValidationError(
     @Nullable String schema,
     @Nullable String pointer) {
 
-  public static List<ValidationError> allOf(Outcome.@Nullable Refused rejection) {
-    return rejection != null && rejection.facts().get("problems") instanceof List<?> problems
+  public static List<ValidationError> allOf(@Nullable Refused rejection) {
+    return rejection != null && rejection.member("problems") instanceof List<?> problems
         ? problems.stream().map(ValidationError::of).toList()
         : List.of();
   }

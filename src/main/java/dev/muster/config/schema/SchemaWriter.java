@@ -1,0 +1,136 @@
+package dev.muster.config.schema;
+
+import dev.muster.config.ConfigLimits;
+import dev.muster.config.Outcome;
+import dev.muster.config.Outcome.Refused;
+import dev.muster.config.ParseExecutor;
+import dev.muster.config.PlannedWrite;
+import dev.muster.config.Quota;
+import dev.muster.config.Writes;
+import dev.muster.config.item.Configs;
+import dev.muster.config.item.Preconditions;
+import dev.muster.config.schema.Schemas.Scope;
+import dev.muster.error.ErrorCode;
+import dev.muster.format.FormatException;
+import dev.muster.format.schema.SchemaCheck;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Limits;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.namespace.NamespaceNodes;
+import dev.muster.store.replicated.Precondition;
+import dev.muster.store.replicated.ReplicatedStore;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.pcollections.PSortedMap;
+
+/** Sets and deletes the JSON Schemas of items and folders. */
+@Singleton
+public class SchemaWriter {
+  private final ReplicatedStore store;
+
+  public SchemaWriter(ReplicatedStore store) {
+    this.store = store;
+  }
+
+  /**
+   * Sets a target's schema.
+   *
+   * @param json stored as is; rejected if it is not a valid schema
+   * @param existingMayViolate whether to defer validating existing items until their next publish
+   */
+  public CompletableFuture<Outcome> put(
+      String namespace,
+      String target,
+      Scope scope,
+      Bytes json,
+      boolean existingMayViolate,
+      Precondition precondition) {
+    Limits.atMost("schema.bytes", json.length(), ConfigLimits.SCHEMA_BYTES_MAX, "bytes");
+    Path path = Schemas.of(namespace, target);
+    Configs.path(namespace, target); // Rejects an invalid item or folder name.
+    PSortedMap<String, String> attributes = scope.attributes();
+    return ParseExecutor.run(true, () -> SchemaCheck.compile(json.array()))
+        .thenCompose(
+            check -> {
+              ExistingItems existing =
+                  new ExistingItems(namespace, target, scope, check, existingMayViolate);
+              return Writes.runOnWorker(
+                  store,
+                  ConfigLimits.EDIT_ATTEMPTS_MAX,
+                  state -> put(state, namespace, path, json, attributes, existing, precondition));
+            })
+        .exceptionally(SchemaWriter::invalid);
+  }
+
+  private static Outcome invalid(Throwable failed) {
+    Throwable cause = failed instanceof CompletionException ? failed.getCause() : failed;
+    if (!(cause instanceof FormatException malformed)) {
+      throw new CompletionException(cause);
+    }
+    return new Refused(
+        ErrorCode.INVALID_SCHEMA,
+        String.valueOf(malformed.getMessage()),
+        Map.of("problems", malformed.problems()));
+  }
+
+  private static PlannedWrite put(
+      State state,
+      String namespace,
+      Path path,
+      Bytes json,
+      PSortedMap<String, String> attributes,
+      ExistingItems existing,
+      Precondition precondition) {
+    Preconditions.requireNamespace(state, namespace);
+    Node present = state.tree().find(path);
+    Preconditions.check(precondition, "the schema of '" + existing.target() + "'", present);
+    List<Guard> guards = new ArrayList<>(4);
+    guards.add(new Guard.Exists(NamespaceNodes.path(namespace)));
+    if (present != null && present.data().equals(json) && present.attributes().equals(attributes)) {
+      guards.add(new Guard.Modified(path, present.stat().modifiedRevision()));
+      return PlannedWrite.unchanged(guards, present);
+    }
+    Node all = state.tree().find(Schemas.of(namespace));
+    if (present == null && all != null) {
+      Limits.atMost(
+          "schemas", all.children().size() + 1L, ConfigLimits.SCHEMAS_MAX, "in a namespace");
+    }
+    Refused.throwIfPresent(existing.check(state));
+    Quota.demandRoom(state, namespace, 0, guards);
+    guards.add(Schemas.unchanged(state, namespace));
+    existing.unchanged(state).ifPresent(guards::add);
+    List<Change> changes =
+        List.of(
+            new Change.Ensure(Schemas.of(namespace), Life.persistent()),
+            new Change.Put(path, json, attributes));
+    return PlannedWrite.put(
+        guards, changes, present == null ? Outcome.Effect.CREATED : Outcome.Effect.REPLACED);
+  }
+
+  public CompletableFuture<Outcome> delete(
+      String namespace, String target, Precondition precondition) {
+    Path path = Schemas.of(namespace, target);
+    return Writes.run(
+        store,
+        state -> {
+          Preconditions.requireNamespace(state, namespace);
+          Node present = state.tree().find(path);
+          if (present == null) {
+            throw Schemas.notFound(target);
+          }
+          Preconditions.check(precondition, "the schema of '" + target + "'", present);
+          return PlannedWrite.deletion(
+              List.of(new Guard.Modified(path, present.stat().modifiedRevision())),
+              List.of(new Change.Delete(path)));
+        });
+  }
+}
