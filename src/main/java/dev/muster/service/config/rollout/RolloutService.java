@@ -34,8 +34,9 @@ import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.Precondition;
-import dev.muster.subscription.ClusterListeners;
-import dev.muster.subscription.ItemListeners;
+import dev.muster.subscription.ClusterSubscribers;
+import dev.muster.subscription.ListenerStatus;
+import dev.muster.subscription.SubscriptionListing;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -54,7 +55,7 @@ public class RolloutService {
   private final RolloutWriter rollouts;
   private final BlockingQueries queries;
   private final NamespaceQueries lists;
-  private final ClusterListeners listeners;
+  private final ClusterSubscribers listeners;
   private final SecretAccess secrets;
   private final PublishWarnings warnings;
 
@@ -62,7 +63,7 @@ public class RolloutService {
       RolloutWriter rollouts,
       BlockingQueries queries,
       NamespaceQueries lists,
-      ClusterListeners listeners,
+      ClusterSubscribers listeners,
       SecretAccess secrets,
       PublishWarnings warnings) {
     this.rollouts = rollouts;
@@ -225,7 +226,7 @@ public class RolloutService {
     Uni<List<String>> watchers =
         needsWatchers
             ? Uni.createFrom()
-                .completionStage(() -> listeners.ofItem(key.path(), RequestLimits.PAGE_ITEMS_MAX))
+                .completionStage(() -> listeners.listeners(key.path(), RequestLimits.PAGE_ITEMS_MAX))
                 .map(RolloutService::shuffledNames)
             : Uni.createFrom().item(List.of());
     return call.perform(action, key.address())
@@ -236,11 +237,11 @@ public class RolloutService {
                     .flatMap(outcome -> warnings.written(call, key, outcome)));
   }
 
-  private static List<String> shuffledNames(ItemListeners watchers) {
+  private static List<String> shuffledNames(SubscriptionListing<ListenerStatus> watchers) {
     // Names are stored as a comma-separated list.
     List<String> names =
-        watchers.some().stream()
-            .map(watcher -> watcher.standing().identity().client())
+        watchers.entries().stream()
+            .map(watcher -> watcher.status().identity().client())
             .filter(name -> name != null && !name.contains(","))
             .distinct()
             .collect(Collectors.toCollection(ArrayList::new));
