@@ -7,10 +7,8 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.Peers;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.subscription.ClusterListeners;
 import dev.muster.subscription.ClusterSubscribers;
-import dev.muster.subscription.Items;
-import dev.muster.subscription.Listeners;
+import dev.muster.subscription.ItemRevisions;
 import dev.muster.subscription.Subscribers;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.Startup;
@@ -20,10 +18,10 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.concurrent.TimeUnit;
 
-/** Makes what knows who follows what, on this node and on all. */
+/** Creates the subscription registry, its cluster queries and the delivery recorder. */
 class SubscriberProducer {
-  /** By which what is still to be written may delay a stop. */
-  private static final long FINISH_MILLIS_MAX = 1_000;
+  /** How long unwritten delivery records may delay a shutdown. */
+  private static final long FLUSH_MILLIS_MAX = 1_000;
 
   private static long monotonicMillis() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
@@ -31,82 +29,56 @@ class SubscriberProducer {
 
   @Produces
   @Singleton
-  Subscribers subscribers(ReplicatedStore store, Peers peers) {
-    Subscribers subscribers =
-        new Subscribers(store, peers.self(), SubscriberProducer::monotonicMillis);
-    subscribers.start();
-    return subscribers;
+  Subscribers registry(ReplicatedStore store, Peers peers) {
+    Subscribers registry =
+        new Subscribers(
+            store, peers.self(), new StoredRevisions(), SubscriberProducer::monotonicMillis);
+    registry.start();
+    return registry;
   }
 
-  void close(@Disposes Subscribers subscribers) {
-    subscribers.close();
+  void close(@Disposes Subscribers registry) {
+    registry.close();
   }
 
-  /** At once: other nodes may ask before the first client of this one. */
+  /** Starts eagerly, because other nodes may query this one before it has any clients. */
   @Produces
   @Singleton
   @Startup
-  ClusterSubscribers clusterSubscribers(
-      ReplicatedStore store, Peers peers, Subscribers subscribers) {
-    ClusterSubscribers all =
-        new ClusterSubscribers(store, peers, subscribers, SubscriberProducer::monotonicMillis);
-    all.listen();
-    return all;
+  ClusterSubscribers clusterSubscriptions(
+      ReplicatedStore store, Peers peers, Subscribers registry) {
+    ClusterSubscribers cluster =
+        new ClusterSubscribers(store, peers, registry, SubscriberProducer::monotonicMillis);
+    cluster.start();
+    return cluster;
   }
 
   @Produces
   @Singleton
-  Listeners listeners() {
-    return new Listeners(SubscriberProducer::monotonicMillis);
-  }
-
-  /** At once, as above. */
-  @Produces
-  @Singleton
-  @Startup
-  ClusterListeners clusterListeners(
-      ReplicatedStore store, Peers peers, Listeners listeners, Subscribers subscribers) {
-    ClusterListeners all =
-        new ClusterListeners(
-            store,
-            peers,
-            listeners,
-            subscribers,
-            new ItemsOfState(),
-            SubscriberProducer::monotonicMillis);
-    all.listen();
-    all.start();
-    return all;
-  }
-
-  @Produces
-  @Singleton
-  DeliveryRecorder deliveryNotes(ReplicatedStore store, Peers peers) {
+  DeliveryRecorder deliveryRecorder(ReplicatedStore store, Peers peers) {
     return DeliveryRecorder.open(store, peers.self(), System::currentTimeMillis);
   }
 
-  /** While there is a ledger to write to, but not for long: there may be no leader. */
-  void finish(@Observes ShutdownEvent event, DeliveryRecorder notes) {
-    notes.finish().completeOnTimeout(null, FINISH_MILLIS_MAX, TimeUnit.MILLISECONDS).join();
+  /**
+   * Flushes delivery records before the store closes, with a timeout in case there is no leader.
+   */
+  void flushDeliveries(@Observes ShutdownEvent event, DeliveryRecorder recorder) {
+    recorder.finish().completeOnTimeout(null, FLUSH_MILLIS_MAX, TimeUnit.MILLISECONDS).join();
   }
 
-  void close(@Disposes DeliveryRecorder notes) {
-    notes.close();
+  void close(@Disposes DeliveryRecorder recorder) {
+    recorder.close();
   }
 
-  private static final class ItemsOfState implements Items {
+  private static final class StoredRevisions implements ItemRevisions {
     @Override
-    public long revision(State state, Path item) {
+    public long published(State state, Path item) {
       return Configs.revision(state, item);
     }
 
     @Override
-    public long ofRollout(State state, Path item) {
+    public long canary(State state, Path item) {
       return Rollouts.revision(state, item);
     }
-  }
-
-  void close(@Disposes ClusterListeners listeners) {
-    listeners.close();
   }
 }

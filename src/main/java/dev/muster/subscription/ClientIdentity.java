@@ -8,14 +8,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a client is.
+ * Identifies a client.
  *
- * @param client the name that it gives itself, which no other has; absent for one without a name
- * @param address where it comes from
- * @param agent what it says that it is: its User-Agent, shortened
+ * @param client the unique name that the client sent, or null if it is anonymous
+ * @param agent the client's User-Agent header
  */
 public record ClientIdentity(@Nullable String client, String address, String agent) {
-  /** What a name may look like, for people. */
+  /** Describes valid names, for error messages. */
   public static final String NAME_RULE =
       "1 to "
           + SubscriberLimits.CLIENT_LENGTH_MAX
@@ -30,20 +29,25 @@ public record ClientIdentity(@Nullable String client, String address, String age
     if (client != null && !isName(client)) {
       throw new IllegalArgumentException("A client name must be " + NAME_RULE + ".");
     }
-    address = shortened(address);
-    agent = shortened(agent);
+    address = shorten(address);
+    agent = shorten(agent);
   }
 
   public static boolean isName(String client) {
     return NAME.matcher(client).matches();
   }
 
+  /** Returns the value that identifies the client on all nodes: its name, if it has one. */
+  ClientIdentity key() {
+    return client == null ? this : new ClientIdentity(client, "", "");
+  }
+
   /**
-   * A text that is told and kept, of at most {@link SubscriberLimits#TEXT_LENGTH_MAX} characters.
-   * Of a longer one, its beginning and a hash of the whole: texts that only begin alike are not the
-   * same, as two clients, or two views, that pass for one would confirm for each other.
+   * Truncates a text to {@link SubscriberLimits#TEXT_LENGTH_MAX} characters, ending in a hash of
+   * the whole text. Without the hash, clients or queries with a common prefix would confirm for
+   * each other.
    */
-  static String shortened(String text) {
+  static String shorten(String text) {
     if (text.length() <= SubscriberLimits.TEXT_LENGTH_MAX) {
       return text;
     }
@@ -54,8 +58,8 @@ public record ClientIdentity(@Nullable String client, String address, String age
   private static byte[] sha256(String text) {
     try {
       return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible); // every Java platform has it
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(e); // Every Java platform supports SHA-256.
     }
   }
 }

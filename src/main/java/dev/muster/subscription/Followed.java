@@ -1,30 +1,30 @@
 package dev.muster.subscription;
 
 /**
- * What one request follows of the configuration, and which revision its client says that it has of
- * each. Immutable; the paths are in order.
+ * The configuration that one request watches, with the client's revision of each target: one item,
+ * one prefix, or a batch of items sorted by path. Immutable.
  */
 public interface Followed {
-  /** The client does not say what it has. */
+  /** The revision of a target for which the client did not send one. */
   long UNSAID = -1;
 
   int size();
 
   String path(int index);
 
-  /** 0 where the client has nothing, or {@link #UNSAID}. */
+  /** Returns the client's revision: 0 if it has no copy, or {@link #UNSAID}. */
   long revision(int index);
 
-  /** The position of a path; if it is not followed, a negative number as of a binary search. */
+  /** Returns the index of the target that covers a path, or {@code -insertionPoint - 1}. */
   int indexOf(String path);
 
-  /** One object for many that follow the same: what is found out about it holds for all. */
+  /** Returns an object whose identity is shared by requests that share their list of paths. */
   Object sameItems();
 
-  /** Equal for those that follow the same. */
+  /** Returns a hash of the paths, without the revisions. */
   int hashOfItems();
 
-  /** How many entries are kept for this one alone. */
+  /** Returns how many paths are retained for this request alone. */
   int weight();
 
   /** Estimates the memory of {@link #sameItems}, or returns 0 if it is negligible. */
@@ -32,22 +32,25 @@ public interface Followed {
     return 0;
   }
 
-  /** One item. */
+  default boolean isBatch() {
+    return !(this instanceof Single);
+  }
+
+  default boolean isPrefix() {
+    return false;
+  }
+
   static Followed item(String path, long revision) {
-    return new One(path, revision, false);
+    return new Single(path, revision, false);
   }
 
-  /**
-   * All whose paths begin so.
-   *
-   * @param revision of the folder that they are in
-   */
+  /** Returns the items with a prefix. The revision is that of the folder that contains them. */
   static Followed prefix(String path, long revision) {
-    return new One(path, revision, true);
+    return new Single(path, revision, true);
   }
 
-  /** One item, or one prefix. */
-  record One(String only, long revision, boolean isPrefix) implements Followed {
+  /** One item or one prefix. */
+  record Single(String target, long revision, boolean isPrefix) implements Followed {
     @Override
     public int size() {
       return 1;
@@ -55,7 +58,7 @@ public interface Followed {
 
     @Override
     public String path(int index) {
-      return only;
+      return target;
     }
 
     @Override
@@ -65,8 +68,8 @@ public interface Followed {
 
     @Override
     public int indexOf(String path) {
-      boolean isFollowed = isPrefix ? path.startsWith(only) : path.equals(only);
-      return isFollowed ? 0 : path.compareTo(only) < 0 ? -1 : -2;
+      boolean covers = isPrefix ? path.startsWith(target) : path.equals(target);
+      return covers ? 0 : path.compareTo(target) < 0 ? -1 : -2;
     }
 
     @Override
@@ -76,7 +79,7 @@ public interface Followed {
 
     @Override
     public int hashOfItems() {
-      return only.hashCode();
+      return target.hashCode();
     }
 
     @Override

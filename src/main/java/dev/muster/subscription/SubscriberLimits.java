@@ -1,53 +1,36 @@
 package dev.muster.subscription;
 
-/** Every limit of what is known of subscribers, in one place. */
+/** The limits on tracking subscribers and listeners. All counts are per node. */
 public final class SubscriberLimits {
-  /** Of a client's name: visible ASCII without a slash, as it stands in paths too. */
   public static final int CLIENT_LENGTH_MAX = 128;
 
-  /**
-   * Of the User-Agent that tells clients without a name apart, and of the query that tells a
-   * client's views apart; of a longer one the beginning and a hash.
-   */
+  /** A longer address, user agent or query is truncated and ends in a hash. */
   public static final int TEXT_LENGTH_MAX = 128;
 
-  /** Of one path, on one node. */
-  public static final int PER_PATH_MAX = 20_000;
+  static final int PER_SERVICE_MAX = 20_000;
+  static final int PER_NODE_MAX = 100_000;
+  static final int LISTENERS_MAX = 100_000;
+  static final int DRAIN_CHECKS_MAX = 256;
 
-  /** Of all paths, on one node. */
-  public static final int IN_ALL_MAX = 100_000;
+  /** How long a disconnected client is retained. This is longer than any poll waits. */
+  static final long RETENTION_MILLIS = 65_000;
 
-  /**
-   * How long a client is remembered that was answered, or lost, and has not come back. Longer than
-   * any poll waits, so that one that is alive has.
-   */
-  public static final long REMEMBERED_MILLIS = 65_000;
+  /** The subscribers listed in one response. Those beyond the limit are only counted. */
+  static final int LISTED_MAX = 1_000;
 
-  /** Requests for a proof that a node works on. */
-  public static final int PROOFS_AT_ONCE_MAX = 256;
+  /** The same limit for the response to a drain check. */
+  static final int UNCONFIRMED_LISTED_MAX = 256;
 
-  /** Of those who have not confirmed, one node tells so many; all are counted. */
-  public static final int OPEN_TOLD_MAX = 256;
+  /** The item paths retained between polls. Lists that clients share are not counted. */
+  static final int IDLE_ITEMS_MAX = 1_000_000;
 
-  /** Of all subscribers of a path, one node tells so many; all are counted. */
-  public static final int LISTED_MAX = 1_000;
+  /** The newly arrived clients announced to other nodes each second. */
+  static final int ARRIVALS_MAX = 10_000;
 
-  /** Requests that follow configuration, on one node. */
-  public static final int LISTENERS_MAX = 100_000;
+  /** The watches listed for one client. */
+  static final int CLIENT_SAMPLE_MAX = 20;
 
-  /**
-   * Items of requests that were answered, whose clients are expected back: those that are not
-   * shared with others, as each then costs its name.
-   */
-  public static final int AWAY_ITEMS_MAX = 1_000_000;
-
-  /** Clients that have come within a second, and whom other nodes are told of. */
-  static final int ARRIVED_MAX = 10_000;
-
-  /** Of what a client follows, so much is told; all is counted. */
-  public static final int OF_CLIENT_TOLD_MAX = 20;
-
-  /** The memory of one subscriber or listener: about 500 bytes, and its texts. */
+  /** The memory charged for a subscriber or listener: about 500 bytes plus its strings. */
   static final long ENTRY_BYTES = 1 << 10;
 
   private SubscriberLimits() {}

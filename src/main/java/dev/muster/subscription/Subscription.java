@@ -1,26 +1,16 @@
 package dev.muster.subscription;
 
-/** One request of a subscriber, from when it comes until it is over. From any thread. */
+/** One poll or stream of a client, from its arrival until it ends. Thread-safe. */
 public interface Subscription {
-  /** Of a request that nobody counts. */
-  Subscription NONE =
-      new Subscription() {
-        @Override
-        public void told(long revision) {}
+  /** The subscription of a request that is not tracked. */
+  Subscription NONE = () -> {};
 
-        @Override
-        public void has(long revision) {}
+  /** Records that a revision was sent to the client. */
+  default void told(long revision) {}
 
-        @Override
-        public void leave() {}
-      };
+  /** Records that the client's data is still current at a later revision. */
+  default void has(long revision) {}
 
-  /** The subscriber is told of what there is at a revision. */
-  void told(long revision);
-
-  /** What the subscriber has said that it has is what there is at a revision. */
-  void has(long revision);
-
-  /** The request is over, however it ended; again does nothing. */
+  /** Records that the request has ended, for any reason. Idempotent. */
   void leave();
 }

@@ -1,7 +1,10 @@
 /**
- * Who follows what: each node knows, in memory, which clients wait at which path of the tree, what
- * they were told and what they have confirmed to hold; together the nodes can prove that nobody
- * holds anything older than a revision.
+ * Tracks in each node's memory which clients watch what, and which revisions they hold.
+ *
+ * <p>A <em>subscriber</em> watches a service. Its entry outlives its requests, because a drain must
+ * wait until every subscriber has confirmed the change. A <em>listener</em> watches configuration,
+ * and is tracked per request for listings and for choosing canary clients. {@link Subscribers}
+ * holds both for one node, and {@link ClusterSubscribers} queries all nodes.
  */
 @org.jspecify.annotations.NullMarked
 package dev.muster.subscription;

@@ -15,9 +15,13 @@ import dev.muster.store.core.State;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.MemoryPeers;
 import dev.muster.store.replicated.Peers;
-import dev.muster.subscription.Client.Piece;
-import dev.muster.subscription.ListenedPage.Line;
-import dev.muster.subscription.ListenedPage.Spot;
+import dev.muster.subscription.ClientSummary.ClientFilter;
+import dev.muster.subscription.ClientSummary.LastSeen;
+import dev.muster.subscription.ClientSummary.TargetType;
+import dev.muster.subscription.ClientSummary.Watch;
+import dev.muster.subscription.ListenerCounts.Count;
+import dev.muster.subscription.ListenerCounts.PageRequest;
+import dev.muster.subscription.ListenerCounts.Target;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -26,7 +30,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -50,31 +53,32 @@ class ClusterListenersTest {
   private final Member second = new Member(secondPeers);
 
   private final class Member {
-    final Listeners own = new Listeners(clock::get);
-    final Subscribers subscribers;
-    final ClusterListeners all;
+    final Subscribers registry;
+    final ClusterSubscribers cluster;
 
-    Member(MemoryPeers its) {
-      subscribers = new Subscribers(store, its.self(), clock::get);
-      all =
-          new ClusterListeners(
-              store, its, own, subscribers, ClusterListenersTest::revision, clock::get);
-      all.listen();
+    Member(MemoryPeers nodePeers) {
+      registry =
+          new Subscribers(store, nodePeers.self(), ClusterListenersTest::revision, clock::get);
+      cluster = new ClusterSubscribers(store, nodePeers, registry, clock::get);
+    }
+
+    void tick() {
+      registry.tick();
+      cluster.announceArrivals();
     }
 
     Subscription polls(String client, Followed followed) {
-      return own.follow(named(client), Kind.POLL, "", followed);
+      return registry.watchConfig(named(client), Kind.POLL, "", followed);
     }
 
     void polled(String client, Followed followed, long told) {
-      Subscription seat = polls(client, followed);
-      seat.told(told);
-      seat.leave();
+      Subscription subscription = polls(client, followed);
+      subscription.told(told);
+      subscription.leave();
     }
 
     void close() {
-      all.close();
-      subscribers.close();
+      registry.close();
     }
   }
 
@@ -170,22 +174,25 @@ class ClusterListenersTest {
     return Followed.item(FOLDER + name, revision);
   }
 
-  private ItemListeners of(String item) throws Exception {
-    return first.all.ofItem(Path.of(FOLDER + item), 100).get(30, TimeUnit.SECONDS);
+  private SubscriptionListing<ListenerStatus> of(String item) throws Exception {
+    return first.cluster.listeners(Path.of(FOLDER + item), 100).get(30, TimeUnit.SECONDS);
   }
 
-  private Clients clients(@Nullable String search, boolean behind) throws Exception {
-    return first.all.clients(new Client.Wish(search, behind, 100)).get(30, TimeUnit.SECONDS);
+  private SubscriptionListing<ClientSummary> clients(@Nullable String search, boolean behind)
+      throws Exception {
+    return first.cluster.clients(new ClientFilter(search, behind, 100)).get(30, TimeUnit.SECONDS);
   }
 
-  private static List<String> names(ItemListeners listeners) {
-    return listeners.some().stream()
-        .map(each -> each.standing().identity().client() + "@" + each.standing().node())
+  private static List<String> names(SubscriptionListing<ListenerStatus> listeners) {
+    return listeners.entries().stream()
+        .map(each -> each.status().identity().client() + "@" + each.status().node())
         .toList();
   }
 
-  private static List<String> names(Clients clients) {
-    return clients.some().stream().map(each -> String.valueOf(each.identity().client())).toList();
+  private static List<String> clientNames(SubscriptionListing<ClientSummary> clients) {
+    return clients.entries().stream()
+        .map(each -> String.valueOf(each.identity().client()))
+        .toList();
   }
 
   @Test
@@ -193,17 +200,21 @@ class ClusterListenersTest {
     long a = put("x/a");
     first.polls("poll", item("x/a", a));
     second.polls("many", Many.of(Map.of("x/a", a, "x/b", 0L)));
-    second.own.follow(named("stream"), Kind.STREAM, "", Followed.prefix(FOLDER + "x/", a)).told(a);
+    second
+        .registry
+        .watchConfig(named("stream"), Kind.STREAM, "", Followed.prefix(FOLDER + "x/", a))
+        .told(a);
     second.polls("other", item("x/b", 0));
-    second.own.follow(named("elsewhere"), Kind.STREAM, "", Followed.prefix(FOLDER + "y", a));
-    ItemListeners found = of("x/a");
+    second.registry.watchConfig(
+        named("elsewhere"), Kind.STREAM, "", Followed.prefix(FOLDER + "y", a));
+    SubscriptionListing<ListenerStatus> found = of("x/a");
     assertEquals(List.of("many@n2", "poll@local", "stream@n2"), names(found));
     assertEquals(3, found.total());
     assertEquals(0, found.behind());
-    assertEquals(FOLDER + "x/", found.some().get(2).prefix(FOLDER + "x/a"));
-    assertNull(found.some().get(0).prefix(FOLDER + "x/a"));
+    assertEquals(FOLDER + "x/", found.entries().get(2).prefix(FOLDER + "x/a"));
+    assertNull(found.entries().get(0).prefix(FOLDER + "x/a"));
     assertEquals(
-        List.of("elsewhere", "many", "other", "poll", "stream"), names(clients(null, false)));
+        List.of("elsewhere", "many", "other", "poll", "stream"), clientNames(clients(null, false)));
   }
 
   @Test
@@ -228,10 +239,10 @@ class ClusterListenersTest {
     second.polled("late", item("a", two), three);
     first.polled("latest", Many.of(Map.of("a", one)), three);
     first.polled("unsaid", item("a", Followed.UNSAID), three);
-    ItemListeners found = of("a");
+    SubscriptionListing<ListenerStatus> found = of("a");
     assertEquals(List.of("latest@local", "late@n2", "now@n2", "unsaid@local"), names(found));
     assertEquals(2, found.behind());
-    assertEquals(List.of("latest", "late"), names(clients(null, true)));
+    assertEquals(List.of("latest", "late"), clientNames(clients(null, true)));
     second.polls("late", item("a", three));
     first.polls("latest", Many.of(Map.of("a", three)));
     assertEquals(0, of("a").behind());
@@ -242,14 +253,15 @@ class ClusterListenersTest {
 
   @Test
   void aStreamHasWhatItWasSent() throws Exception {
-    Subscription seat = second.own.follow(named("s"), Kind.STREAM, "", item("a", Followed.UNSAID));
-    seat.told(put("a"));
+    Subscription subscription =
+        second.registry.watchConfig(named("s"), Kind.STREAM, "", item("a", Followed.UNSAID));
+    subscription.told(put("a"));
     assertEquals(0, of("a").behind());
     long current = put("a");
     assertEquals(1, of("a").behind());
-    seat.told(current);
+    subscription.told(current);
     assertEquals(0, of("a").behind());
-    seat.leave();
+    subscription.leave();
     assertEquals(0, of("a").total(), "it is gone");
   }
 
@@ -257,13 +269,13 @@ class ClusterListenersTest {
   void whoWasAnsweredIsRememberedForAWhile() throws Exception {
     first.polled("a", item("a", 0), 1);
     first.polls("gone", item("a", 0)).leave();
-    clock.addAndGet(SubscriberLimits.REMEMBERED_MILLIS - 1);
-    first.all.tick();
+    clock.addAndGet(SubscriberLimits.RETENTION_MILLIS - 1);
+    first.tick();
     assertEquals(List.of("a@local"), names(of("a")));
     clock.incrementAndGet();
-    first.all.tick();
+    first.tick();
     assertEquals(0, of("a").total());
-    assertEquals(0, first.own.size());
+    assertEquals(0, first.registry.listeners.size());
   }
 
   @Test
@@ -273,81 +285,83 @@ class ClusterListenersTest {
     second.polled("stays", item("a", old), 1);
     assertEquals(2, of("a").behind());
     first.polls("moves", item("b", 0));
-    first.all.tick();
+    first.tick();
     assertEquals(List.of("stays@n2"), names(of("a")));
-    assertEquals(1, second.own.size());
+    assertEquals(1, second.registry.listeners.size());
   }
 
   @Test
   void pollsForManyTakeEachOthersPlace() {
     first.polled("a", Many.of(Map.of("a", 0L, "b", 0L)), 1);
     first.polled("a", Many.of(Map.of("a", 0L, "b", 0L, "c", 0L)), 1);
-    assertEquals(1, first.own.size(), "it follows one more now");
+    assertEquals(1, first.registry.listeners.size(), "it follows one more now");
     ClientIdentity nobody = new ClientIdentity(null, "10.0.0.9", "curl");
     for (int i = 0; i < 3; i++) {
-      first.own.follow(nobody, Kind.POLL, "", Many.of(Map.of("a", 0L)));
+      first.registry.watchConfig(nobody, Kind.POLL, "", Many.of(Map.of("a", 0L)));
     }
-    assertEquals(4, first.own.size(), "those without a name are counted");
+    assertEquals(4, first.registry.listeners.size(), "those without a name are counted");
   }
 
   @Test
   void whoeverThereIsNoRoomForIsCounted() throws Exception {
-    List<Subscription> seats = new ArrayList<>();
+    List<Subscription> subscriptions = new ArrayList<>();
     for (int i = 0; i < SubscriberLimits.LISTENERS_MAX + 2; i++) {
-      seats.add(first.polls("c" + i, item("a", 0)));
+      subscriptions.add(first.polls("c" + i, item("a", 0)));
     }
-    assertEquals(SubscriberLimits.LISTENERS_MAX, first.own.size());
-    Present present = new Present(store.local(), ClusterListenersTest::revision, 1_000, "local");
-    ItemListeners found = ItemListeners.of(first.own, present, FOLDER + "a", 100, new TreeSet<>());
+    assertEquals(SubscriberLimits.LISTENERS_MAX, first.registry.listeners.size());
+    RevisionView view =
+        new RevisionView(store.local(), ClusterListenersTest::revision, 1_000, "local");
+    SubscriptionListing<ListenerStatus> found =
+        ListenerScan.listeners(first.registry.listeners, view, FOLDER + "a", 100);
     assertEquals(SubscriberLimits.LISTENERS_MAX, found.total());
-    assertEquals(100, found.some().size());
-    assertEquals(2, found.notKept());
-    seats.forEach(Subscription::leave);
-    assertEquals(0, first.own.size());
-    clock.addAndGet(SubscriberLimits.REMEMBERED_MILLIS);
-    assertEquals(0, of("a").notKept());
+    assertEquals(100, found.entries().size());
+    assertEquals(2, found.untracked());
+    subscriptions.forEach(Subscription::leave);
+    assertEquals(0, first.registry.listeners.size());
+    clock.addAndGet(SubscriberLimits.RETENTION_MILLIS);
+    assertEquals(0, of("a").untracked());
   }
 
   @Test
   void whatIsKeptOfThoseAwayIsBounded() {
-    int weight = SubscriberLimits.AWAY_ITEMS_MAX / 2;
+    int weight = SubscriberLimits.IDLE_ITEMS_MAX / 2;
     Many large = new Many(new String[] {FOLDER + "a"}, new long[1], weight);
     for (int i = 0; i < 3; i++) {
       first.polled("c" + i, large, 1);
     }
-    assertEquals(2, first.own.size());
-    assertEquals(1, first.own.notKept());
+    assertEquals(2, first.registry.listeners.size());
+    assertEquals(1, first.registry.listeners.untracked.count());
     first.polled("c0", large, 1);
-    assertEquals(2, first.own.size(), "it has given its place back");
+    assertEquals(2, first.registry.listeners.size(), "it has given its place back");
     Many shared = new Many(large.paths, large.revisions, 0);
     first.polled("d", shared, 1);
-    assertEquals(3, first.own.size());
+    assertEquals(3, first.registry.listeners.size());
   }
 
   // ---- pages
 
-  private ListenedPage page(@Nullable Spot after, int limit) throws Exception {
+  private ListenerCounts page(@Nullable Target after, int limit) throws Exception {
     return page("", after, limit);
   }
 
-  private ListenedPage page(String prefix, @Nullable Spot after, int limit) throws Exception {
+  private ListenerCounts page(String prefix, @Nullable Target after, int limit) throws Exception {
     return first
-        .all
-        .listened(new ListenedPage.Wish(FOLDER, prefix, after, limit))
+        .cluster
+        .listenerCounts(new PageRequest(FOLDER, prefix, after, limit))
         .get(30, TimeUnit.SECONDS);
   }
 
-  private List<Line> pages(String prefix, int limit) throws Exception {
-    List<Line> lines = new ArrayList<>();
-    Spot after = null;
+  private List<Count> pages(String prefix, int limit) throws Exception {
+    List<Count> lines = new ArrayList<>();
+    Target after = null;
     while (true) {
-      ListenedPage page = page(prefix, after, limit);
-      assertTrue(page.lines().size() <= limit);
-      lines.addAll(page.lines());
-      if (!page.more()) {
+      ListenerCounts page = page(prefix, after, limit);
+      assertTrue(page.counts().size() <= limit);
+      lines.addAll(page.counts());
+      if (!page.hasMore()) {
         return lines;
       }
-      after = page.lines().get(page.lines().size() - 1).spot();
+      after = page.counts().get(page.counts().size() - 1).target();
     }
   }
 
@@ -362,14 +376,14 @@ class ClusterListenersTest {
       current.put(name, random.nextBoolean() ? put(name) : 0L);
     }
     long newest = put("z");
-    TreeMap<Spot, int[]> expected = new TreeMap<>();
+    TreeMap<Target, int[]> expected = new TreeMap<>();
     Many shared = Many.of(current);
     for (int i = 0; i < 40; i++) {
       Member member = random.nextBoolean() ? first : second;
       if (random.nextInt(4) == 0) {
         String prefix = List.of("", "a", "a/", "b/").get(random.nextInt(4));
         member.polls("c" + i, Followed.prefix(FOLDER + prefix, newest));
-        expected.computeIfAbsent(new Spot(prefix, true), spot -> new int[2])[0]++;
+        expected.computeIfAbsent(new Target(prefix, true), target -> new int[2])[0]++;
         continue;
       }
       Map<String, Long> known = new TreeMap<>();
@@ -383,17 +397,18 @@ class ClusterListenersTest {
       (isShared ? current : known)
           .forEach(
               (name, has) -> {
-                int[] count = expected.computeIfAbsent(new Spot(name, false), spot -> new int[2]);
+                int[] count =
+                    expected.computeIfAbsent(new Target(name, false), target -> new int[2]);
                 count[0]++;
                 count[1] += has.equals(current.get(name)) ? 0 : 1;
               });
     }
     for (String prefix : List.of("", "a", "b/")) {
-      List<Line> lines = new ArrayList<>();
+      List<Count> lines = new ArrayList<>();
       expected.forEach(
-          (spot, count) -> {
-            if (spot.name().startsWith(prefix)) {
-              lines.add(new Line(spot, count[0], count[1]));
+          (target, count) -> {
+            if (target.name().startsWith(prefix)) {
+              lines.add(new Count(target, count[0], count[1]));
             }
           });
       for (int limit : new int[] {1, 2, 3, 100}) {
@@ -409,8 +424,8 @@ class ClusterListenersTest {
       known.put(String.format("%04d", i) + "\u20AC".repeat(500), 0L);
     }
     second.polls("a", Many.of(known));
-    ListenedPage page = page(null, 1_000);
-    assertTrue(page.more());
+    ListenerCounts page = page(null, 1_000);
+    assertTrue(page.hasMore());
     assertEquals(Set.of(), page.silentNodes());
     assertEquals(1_000, pages("", 1_000).size());
   }
@@ -424,47 +439,52 @@ class ClusterListenersTest {
     Path cart = Path.of("/services/shop/cart");
     first.polls("app", item("a", a));
     first.polled("app", Many.of(Map.of("b", a, "c", 0L)), b);
-    second.subscribers.follow(cart, named("app"), Kind.STREAM, "", 0L);
+    second.registry.follow(cart, named("app"), Kind.STREAM, "", 0L);
     second.polls("other", item("a", a));
-    Clients found = clients(null, false);
-    assertEquals(List.of("app", "other"), names(found));
+    SubscriptionListing<ClientSummary> found = clients(null, false);
+    assertEquals(List.of("app", "other"), clientNames(found));
     assertEquals(2, found.total());
-    Client app = found.some().get(0);
+    ClientSummary app = found.entries().get(0);
     assertTrue(app.connected());
-    assertEquals(4, app.follows());
+    assertEquals(4, app.watching());
     assertEquals(1, app.behind());
-    assertEquals(new Piece(Client.Sort.ITEM, FOLDER + "b", a, b, true), app.some().get(0));
-    assertTrue(app.some().contains(new Piece(Client.Sort.SERVICE, cart.toString(), 0, 0, false)));
-    assertEquals(4, app.some().size());
+    assertEquals(new Watch(TargetType.ITEM, FOLDER + "b", a, b, true), app.sample().get(0));
+    assertTrue(app.sample().contains(new Watch(TargetType.SERVICE, cart.toString(), 0, 0, false)));
+    assertEquals(4, app.sample().size());
   }
 
   @Test
   void clientsAreFoundByAPartOfNameAddressAndAgent() throws Exception {
     first.polls("Cart-1", item("a", 0));
-    second.own.follow(new ClientIdentity(null, "10.7.7.7", "Curl/8"), Kind.POLL, "", item("a", 0));
-    assertEquals(List.of("Cart-1"), names(clients("cart", false)));
-    assertEquals(List.of("null"), names(clients("7.7", false)));
-    assertEquals(List.of("null"), names(clients("cURL", false)));
+    second.registry.watchConfig(
+        new ClientIdentity(null, "10.7.7.7", "Curl/8"), Kind.POLL, "", item("a", 0));
+    assertEquals(List.of("Cart-1"), clientNames(clients("cart", false)));
+    assertEquals(List.of("null"), clientNames(clients("7.7", false)));
+    assertEquals(List.of("null"), clientNames(clients("cURL", false)));
     assertEquals(0, clients("cur-", false).total());
     assertEquals(0, clients(null, true).total());
   }
 
   @Test
   void ofManyClientsWithMuchAnAnswerTellsWhatFits() {
-    List<Piece> pieces =
+    List<Watch> watches =
         Collections.nCopies(
-            SubscriberLimits.OF_CLIENT_TOLD_MAX,
-            new Piece(Client.Sort.ITEM, FOLDER + "x".repeat(1_000), 1, 2, true));
-    List<Client> some = new ArrayList<>();
+            SubscriberLimits.CLIENT_SAMPLE_MAX,
+            new Watch(TargetType.ITEM, FOLDER + "x".repeat(1_000), 1, 2, true));
+    List<ClientSummary> some = new ArrayList<>();
     for (int i = 0; i < SubscriberLimits.LISTED_MAX; i++) {
       ClientIdentity identity = new ClientIdentity("c" + i, "10.0.0.1", "\u00E4".repeat(128));
-      some.add(new Client(new Client.Latest(identity, Kind.POLL, "n", 0), true, 20, 20, 2, pieces));
+      some.add(
+          new ClientSummary(new LastSeen(identity, Kind.POLL, "n", 0), true, 20, 20, 2, watches));
     }
-    byte[] bytes = ListenerWire.encode(new Clients(some, 5_000, 0, new TreeSet<>()));
+    byte[] bytes = SubscriptionCodec.encodeClients(SubscriptionListing.ofNode(some, 5_000, 0, 0));
     assertTrue(bytes.length <= Peers.ANSWER_BYTES_MAX, bytes.length + " bytes");
-    Clients read = ListenerWire.clients(bytes, "n");
-    assertEquals(names(new Clients(some, 0, 0, new TreeSet<>())), names(read));
-    assertEquals(20, read.some().get(999).follows());
-    assertFalse(read.some().get(0).some().isEmpty());
+    SubscriptionListing<ClientSummary> read =
+        SubscriptionCodec.clients(0, new ClientFilter(null, false, 1_000))
+            .decoder()
+            .apply(bytes, "n");
+    assertEquals(clientNames(SubscriptionListing.ofNode(some, 0, 0, 0)), clientNames(read));
+    assertEquals(20, read.entries().get(999).watching());
+    assertFalse(read.entries().get(0).sample().isEmpty());
   }
 }

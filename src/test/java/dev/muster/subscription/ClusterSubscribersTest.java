@@ -15,7 +15,6 @@ import dev.muster.store.replicated.Peers;
 import dev.muster.subscription.ClusterSubscribers.Claim;
 import dev.muster.subscription.ClusterSubscribers.Confirmation;
 import dev.muster.subscription.ClusterSubscribers.Result;
-import dev.muster.subscription.SubscriberWire.Question;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,15 +49,18 @@ class ClusterSubscribersTest {
   void start() throws Exception {
     first = node("local", peers);
     second = node("n2", secondPeers);
-    cluster = new ClusterSubscribers(store, peers, first, () -> System.nanoTime() / 1_000_000);
     since = change();
   }
 
   private Subscribers node(String name, MemoryPeers its) {
-    Subscribers node = new Subscribers(store, name, clock::get);
+    Subscribers node = new Subscribers(store, name, (state, item) -> 0, clock::get);
     node.start();
     all.add(node);
-    new ClusterSubscribers(store, its, node, clock::get).listen();
+    ClusterSubscribers queries =
+        new ClusterSubscribers(store, its, node, () -> System.nanoTime() / 1_000_000);
+    if (its == peers) {
+      cluster = queries;
+    }
     return node;
   }
 
@@ -94,9 +96,9 @@ class ClusterSubscribersTest {
 
   /** A poll from its beginning to its end. */
   private void poll(Subscribers node, ClientIdentity identity, @Nullable Long known, long told) {
-    Subscription seat = poll(node, identity, known);
-    seat.told(told);
-    seat.leave();
+    Subscription subscription = poll(node, identity, known);
+    subscription.told(told);
+    subscription.leave();
   }
 
   private CompletableFuture<Result> prove(long revision, long waitMillis) {
@@ -144,13 +146,13 @@ class ClusterSubscribersTest {
     } while (!result.silentNodes().isEmpty()); // its answer came too late
     assertFalse(result.isProven());
     assertEquals(List.of("hangs"), names(result));
-    Standing standing = result.unconfirmed().get(0);
+    SubscriberStatus standing = result.unconfirmed().get(0);
     assertEquals("n2", standing.node());
     assertEquals(since, standing.confirmed());
     assertEquals(1, result.unconfirmedTotal());
 
     hangs.leave(); // its process was killed, and the connection broke
-    clock.addAndGet(SubscriberLimits.REMEMBERED_MILLIS - 1);
+    clock.addAndGet(SubscriberLimits.RETENTION_MILLIS - 1);
     all.forEach(Subscribers::tick);
     assertEquals(List.of("hangs"), names(now(drained)), "it may come back");
     clock.incrementAndGet();
@@ -168,8 +170,8 @@ class ClusterSubscribersTest {
     assertFalse(proof.isDone());
     poll(second, named("a"), drained);
     assertTrue(proof.get(30, TimeUnit.SECONDS).isProven());
-    assertEquals(1, cluster.list(SERVICE, 10).get().some().size(), "it is listed once");
-    assertEquals(1, cluster.list(SERVICE, 10).get().total());
+    assertEquals(1, cluster.subscribers(SERVICE, 10).get().entries().size(), "it is listed once");
+    assertEquals(1, cluster.subscribers(SERVICE, 10).get().total());
   }
 
   @Test
@@ -189,7 +191,7 @@ class ClusterSubscribersTest {
       poll(first, named("a"), null, drained); // each may be asked as the last answer was lost
       assertEquals(-1, now(drained).unconfirmed().get(0).confirmed());
     }
-    assertEquals(Confirmation.DONE, cluster.confirm(SERVICE, "a", drained).get());
+    assertEquals(Confirmation.CONFIRMED, cluster.confirm(SERVICE, "a", drained).get());
     assertTrue(now(drained).isProven());
   }
 
@@ -238,7 +240,7 @@ class ClusterSubscribersTest {
     long drained = change();
     poll(first, other, drained, drained);
     assertEquals(
-        List.of(one), now(drained).unconfirmed().stream().map(Standing::identity).toList());
+        List.of(one), now(drained).unconfirmed().stream().map(SubscriberStatus::identity).toList());
   }
 
   @Test
@@ -247,7 +249,7 @@ class ClusterSubscribersTest {
     for (int i = 0; i < 3; i++) {
       three.add(poll(first, nobody(), since));
     }
-    assertEquals(3, first.size());
+    assertEquals(3, first.subscriberCount());
     long drained = change();
     for (Subscription each : three) {
       each.told(drained);
@@ -263,7 +265,7 @@ class ClusterSubscribersTest {
     assertEquals(2, now(drained).unconfirmedTotal());
     poll(first, nobody(), drained);
     assertEquals(1, now(drained).unconfirmedTotal());
-    assertEquals(3, first.size());
+    assertEquals(3, first.subscriberCount());
   }
 
   @Test
@@ -285,7 +287,7 @@ class ClusterSubscribersTest {
     second = node("n2", secondPeers); // again
     Result result = now(drained);
     assertEquals(Set.of("n2"), result.silentNodes());
-    clock.addAndGet(SubscriberLimits.REMEMBERED_MILLIS);
+    clock.addAndGet(SubscriberLimits.RETENTION_MILLIS);
     assertTrue(now(drained).isProven());
   }
 
@@ -306,11 +308,11 @@ class ClusterSubscribersTest {
     stream.told(drained);
     anonymous.told(drained);
     assertEquals(List.of("null", "s"), names(now(drained)));
-    assertEquals(Confirmation.DONE, cluster.confirm(SERVICE, "s", drained).get());
-    assertEquals(Confirmation.UNKNOWN, cluster.confirm(SERVICE, "unknown", drained).get());
+    assertEquals(Confirmation.CONFIRMED, cluster.confirm(SERVICE, "s", drained).get());
+    assertEquals(Confirmation.UNKNOWN_CLIENT, cluster.confirm(SERVICE, "unknown", drained).get());
     assertEquals(List.of("null"), names(now(drained)), "nobody can confirm for it");
     anonymous.leave();
-    clock.addAndGet(SubscriberLimits.REMEMBERED_MILLIS);
+    clock.addAndGet(SubscriberLimits.RETENTION_MILLIS);
     all.forEach(Subscribers::tick);
     assertTrue(now(drained).isProven());
   }
@@ -319,18 +321,19 @@ class ClusterSubscribersTest {
   void aRevisionThatIsNotThereYetIsNotConfirmed() throws Exception {
     first.follow(SERVICE, named("here"), Kind.STREAM, "", null).told(since);
     second.follow(SERVICE, named("there"), Kind.STREAM, "", null).told(since);
-    assertEquals(Confirmation.AHEAD, cluster.confirm(SERVICE, "here", Long.MAX_VALUE).get());
+    assertEquals(
+        Confirmation.FUTURE_REVISION, cluster.confirm(SERVICE, "here", Long.MAX_VALUE).get());
     // A node that does not look itself passes it on.
     peers
         .ask(
             "n2",
             Peers.Topic.SUBSCRIBERS,
-            SubscriberWire.encode(new Question.Confirmed(SERVICE, "there", since + 1)),
+            SubscriptionCodec.confirm(SERVICE, "there", since + 1).bytes().get(),
             Duration.ofSeconds(30))
         .get();
     long drained = change();
     assertEquals(List.of("here", "there"), names(now(drained)));
-    assertEquals(Confirmation.AHEAD, cluster.confirm(SERVICE, "here", drained + 1).get());
+    assertEquals(Confirmation.FUTURE_REVISION, cluster.confirm(SERVICE, "here", drained + 1).get());
   }
 
   @Test
@@ -343,7 +346,7 @@ class ClusterSubscribersTest {
     CompletableFuture<Confirmation> confirmed = cluster.confirm(SERVICE, "s", since + 1);
     assertFalse(confirmed.isDone(), "it looks whether there is such a revision");
     store.catchUp();
-    assertEquals(Confirmation.DONE, confirmed.get(30, TimeUnit.SECONDS));
+    assertEquals(Confirmation.CONFIRMED, confirmed.get(30, TimeUnit.SECONDS));
     assertTrue(now(since + 1).isProven());
   }
 
@@ -353,11 +356,11 @@ class ClusterSubscribersTest {
     second.follow(SERVICE, named("there"), Kind.STREAM, "", null).told(since);
     long drained = change();
     secondPeers.hang(true);
-    assertEquals(Confirmation.DONE, cluster.confirm(SERVICE, "here", drained).get());
-    assertEquals(Confirmation.UNSURE, cluster.confirm(SERVICE, "there", drained).get());
+    assertEquals(Confirmation.CONFIRMED, cluster.confirm(SERVICE, "here", drained).get());
+    assertEquals(Confirmation.INCONCLUSIVE, cluster.confirm(SERVICE, "there", drained).get());
     secondPeers.hang(false);
     assertEquals(List.of("there"), names(now(drained)));
-    assertEquals(Confirmation.DONE, cluster.confirm(SERVICE, "there", drained).get());
+    assertEquals(Confirmation.CONFIRMED, cluster.confirm(SERVICE, "there", drained).get());
     assertTrue(now(drained).isProven());
   }
 
@@ -367,15 +370,15 @@ class ClusterSubscribersTest {
     first.follow(SERVICE, named("s"), Kind.STREAM, "health=passing", null).told(since);
     first.follow(SERVICE, named("other"), Kind.STREAM, "", null).told(since);
     long drained = change();
-    assertEquals(Confirmation.DONE, cluster.confirm(SERVICE, "s", drained).get());
+    assertEquals(Confirmation.CONFIRMED, cluster.confirm(SERVICE, "s", drained).get());
     assertEquals(List.of("other"), names(now(drained)));
   }
 
   @Test
   void whoeverThereIsNoRoomForMakesAProofImpossible() throws Exception {
-    List<Subscription> seats = new ArrayList<>();
-    for (int i = 0; i <= SubscriberLimits.PER_PATH_MAX; i++) {
-      seats.add(poll(first, named("c" + i), since + 1));
+    List<Subscription> subscriptions = new ArrayList<>();
+    for (int i = 0; i <= SubscriberLimits.PER_SERVICE_MAX; i++) {
+      subscriptions.add(poll(first, named("c" + i), since + 1));
     }
     long drained = change();
     Result result = now(drained);
@@ -388,8 +391,8 @@ class ClusterSubscribersTest {
             .get()
             .isProven(),
         "another path has room");
-    seats.get(seats.size() - 1).leave();
-    clock.addAndGet(SubscriberLimits.REMEMBERED_MILLIS);
+    subscriptions.get(subscriptions.size() - 1).leave();
+    clock.addAndGet(SubscriberLimits.RETENTION_MILLIS);
     assertTrue(now(drained).isProven());
   }
 
@@ -415,9 +418,9 @@ class ClusterSubscribersTest {
     poll(first, named("a"), since, since);
     poll(first, nobody(), since, since);
     poll(first, nobody(), null, since);
-    assertEquals(3, first.size());
-    clock.addAndGet(SubscriberLimits.REMEMBERED_MILLIS);
+    assertEquals(3, first.subscriberCount());
+    clock.addAndGet(SubscriberLimits.RETENTION_MILLIS);
     first.tick();
-    assertEquals(0, first.size());
+    assertEquals(0, first.subscriberCount());
   }
 }

@@ -48,10 +48,9 @@ class RealClusterTest {
 
     Member(RaftStore store) {
       this.store = store;
-      this.own = new Subscribers(store, store.peers().self(), Member::millis);
+      this.own = new Subscribers(store, store.peers().self(), (state, item) -> 0, Member::millis);
       this.all = new ClusterSubscribers(store, store.peers(), own, Member::millis);
       own.start();
-      all.listen();
     }
 
     static long millis() {
@@ -105,18 +104,19 @@ class RealClusterTest {
           }
         });
     long since = write(asked);
-    List<Subscription> seats = new ArrayList<>();
+    List<Subscription> subscriptions = new ArrayList<>();
     for (String name : NAMES) {
-      seats.add(members.get(name).polls("at-" + name, since));
+      subscriptions.add(members.get(name).polls("at-" + name, since));
     }
     long revision = write(asked);
     CompletableFuture<Result> proof = asked.prove(since, revision, 50_000);
     Result open = unproven(asked, since, revision, Set.of());
     assertEquals(3, open.unconfirmedTotal());
     assertEquals(
-        Set.copyOf(NAMES), Set.copyOf(open.unconfirmed().stream().map(Standing::node).toList()));
+        Set.copyOf(NAMES),
+        Set.copyOf(open.unconfirmed().stream().map(SubscriberStatus::node).toList()));
     assertFalse(proof.isDone());
-    seats.forEach(Subscription::leave);
+    subscriptions.forEach(Subscription::leave);
     for (String name : NAMES) {
       members.get(name).polls("at-" + name, revision);
     }

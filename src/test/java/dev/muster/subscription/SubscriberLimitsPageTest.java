@@ -15,18 +15,18 @@ class SubscriberLimitsPageTest {
         row(
             "`User-Agent` or query identifying a subscriber (then truncated and hashed)",
             number(SubscriberLimits.TEXT_LENGTH_MAX) + " characters"),
-        row("Subscribers per service", number(SubscriberLimits.PER_PATH_MAX)),
-        row("Subscribers in total", number(SubscriberLimits.IN_ALL_MAX)),
+        row("Subscribers per service", number(SubscriberLimits.PER_SERVICE_MAX)),
+        row("Subscribers in total", number(SubscriberLimits.PER_NODE_MAX)),
         row(
             "Seconds a disconnected subscriber is retained",
-            number(SubscriberLimits.REMEMBERED_MILLIS / 1_000)),
-        row("Concurrent drain waits", number(SubscriberLimits.PROOFS_AT_ONCE_MAX)),
-        row("Unconfirmed subscribers listed", number(SubscriberLimits.OPEN_TOLD_MAX)),
+            number(SubscriberLimits.RETENTION_MILLIS / 1_000)),
+        row("Concurrent drain waits", number(SubscriberLimits.DRAIN_CHECKS_MAX)),
+        row("Unconfirmed subscribers listed", number(SubscriberLimits.UNCONFIRMED_LISTED_MAX)),
         row("Tracked configuration watches", number(SubscriberLimits.LISTENERS_MAX)),
         row(
             "Items tracked between polls (shared lists count once)",
-            number(SubscriberLimits.AWAY_ITEMS_MAX)),
-        row("Watches listed per client", number(SubscriberLimits.OF_CLIENT_TOLD_MAX)));
+            number(SubscriberLimits.IDLE_ITEMS_MAX)),
+        row("Watches listed per client", number(SubscriberLimits.CLIENT_SAMPLE_MAX)));
   }
 
   @Test

@@ -9,6 +9,14 @@ import dev.muster.store.core.Path;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.MemoryPeers;
 import dev.muster.store.replicated.Peers;
+import dev.muster.subscription.ClientSummary.ClientFilter;
+import dev.muster.subscription.ClientSummary.LastSeen;
+import dev.muster.subscription.ClientSummary.TargetType;
+import dev.muster.subscription.ClientSummary.Watch;
+import dev.muster.subscription.ClusterSubscribers.Confirmation;
+import dev.muster.subscription.ListenerCounts.Count;
+import dev.muster.subscription.ListenerCounts.PageRequest;
+import dev.muster.subscription.ListenerCounts.Target;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -16,6 +24,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -46,24 +55,16 @@ class SubscriptionCodecTest {
 
   private final class Member {
     final Subscribers registry;
-    final Listeners listeners = new Listeners(clock::get);
     final ClusterSubscribers cluster;
-    final ClusterListeners clusterListeners;
 
     Member(Peers peers) {
-      registry = new Subscribers(store, peers.self(), clock::get);
+      registry = new Subscribers(store, peers.self(), (state, item) -> 3, clock::get);
       cluster = new ClusterSubscribers(store, peers, registry, clock::get);
-      clusterListeners =
-          new ClusterListeners(store, peers, listeners, registry, (state, item) -> 3, clock::get);
-      cluster.listen();
-      clusterListeners.listen();
     }
   }
 
   @AfterEach
   void close() {
-    local.clusterListeners.close();
-    remote.clusterListeners.close();
     local.registry.close();
     remote.registry.close();
     store.close();
@@ -75,36 +76,88 @@ class SubscriptionCodecTest {
       Change put = new Change.Put(Path.of("/x"), Bytes.EMPTY, TreePMap.empty());
       store.submit(new Command.Transact(List.of(), List.of(put))).get();
     }
-    var claim = new ClusterSubscribers.Claim(SERVICE, 1, 3);
-    local.cluster.prove(claim, 0, () -> true).get(); // The node has only just started.
-    clock.addAndGet(SubscriberLimits.REMEMBERED_MILLIS);
+    var check = new ClusterSubscribers.Claim(SERVICE, 1, 3);
+    local.cluster.prove(check, 0, () -> true).get(); // The node has only just started.
+    clock.addAndGet(SubscriberLimits.RETENTION_MILLIS);
 
     remote.registry.follow(SERVICE, NAMED, Kind.STREAM, "health=passing", 2L).told(4);
     Subscription poll = remote.registry.follow(SERVICE, ANONYMOUS, Kind.POLL, "", 3L);
     poll.leave();
-    poll = remote.listeners.follow(NAMED, Kind.POLL, "raw", Followed.item(FOLDER + "a", 2));
+    poll = remote.registry.watchConfig(NAMED, Kind.POLL, "raw", Followed.item(FOLDER + "a", 2));
     poll.told(3);
     poll.leave();
-    remote.listeners.follow(ANONYMOUS, Kind.STREAM, "", Followed.prefix(FOLDER, -1)).told(4);
+    remote.registry.watchConfig(ANONYMOUS, Kind.STREAM, "", Followed.prefix(FOLDER, -1)).told(4);
     clock.addAndGet(300);
 
-    var subscribers = local.cluster.list(SERVICE, 10).get();
-    local.cluster.prove(claim, 7, () -> true).get();
+    var subscribers = local.cluster.subscribers(SERVICE, 10).get();
+    local.cluster.prove(check, 7, () -> true).get();
     var confirmed = local.cluster.confirm(SERVICE, "app", 4).get();
     var unknown = local.cluster.confirm(SERVICE, "other", 4).get();
-    var listeners = local.clusterListeners.ofItem(Path.of(FOLDER + "a"), 10).get();
-    var firstPage = local.clusterListeners.listened(new ListenedPage.Wish(FOLDER, "", null, 1)).get();
-    var after = new ListenedPage.Spot("", true);
-    var lastPage = local.clusterListeners.listened(new ListenedPage.Wish(FOLDER, "a", after, 5)).get();
-    var clients = local.clusterListeners.clients(new Client.Wish(null, false, 10)).get();
-    local.clusterListeners.clients(new Client.Wish("APP", true, 1)).get();
-    local.listeners.follow(NAMED, Kind.POLL, "", Followed.item(FOLDER + "a", 3));
-    local.clusterListeners.tick();
+    var listeners = local.cluster.listeners(Path.of(FOLDER + "a"), 10).get();
+    var firstPage = local.cluster.listenerCounts(new PageRequest(FOLDER, "", null, 1)).get();
+    var after = new Target("", true);
+    var lastPage = local.cluster.listenerCounts(new PageRequest(FOLDER, "a", after, 5)).get();
+    var clients = local.cluster.clients(new ClientFilter(null, false, 10)).get();
+    local.cluster.clients(new ClientFilter("APP", true, 1)).get();
+    local.registry.watchConfig(NAMED, Kind.POLL, "", Followed.item(FOLDER + "a", 3));
+    local.cluster.announceArrivals();
 
     try (InputStream golden = getClass().getResourceAsStream("/golden/subscription-messages.txt")) {
       byte[] expected = Objects.requireNonNull(golden).readAllBytes();
       assertEquals(new String(expected, StandardCharsets.UTF_8), recorder.transcript());
     }
+
+    // The released build decoded these values from the same bytes.
+    assertEquals(
+        SubscriptionListing.ofNode(
+            List.of(
+                new SubscriberStatus(NAMED, Kind.STREAM, "health=passing", 2, 4, true, 300, "n2"),
+                new SubscriberStatus(ANONYMOUS, Kind.POLL, "", 3, -1, false, 300, "n2")),
+            2,
+            0,
+            0),
+        subscribers);
+    assertEquals(Confirmation.CONFIRMED, confirmed);
+    assertEquals(Confirmation.UNKNOWN_CLIENT, unknown);
+    var named = new SubscriberStatus(NAMED, Kind.POLL, "raw", 2, 3, false, 300, "n2");
+    var anonymous = new SubscriberStatus(ANONYMOUS, Kind.STREAM, "", -1, 4, true, 300, "n2");
+    assertEquals(
+        SubscriptionListing.ofNode(
+            List.of(new ListenerStatus(named, true, -1), new ListenerStatus(anonymous, false, 13)),
+            2,
+            1,
+            0),
+        listeners);
+    assertEquals(
+        new ListenerCounts(List.of(new Count(after, 1, 0)), true, 0, new TreeSet<>()), firstPage);
+    assertEquals(
+        new ListenerCounts(
+            List.of(new Count(new Target("a", false), 1, 1)), false, 0, new TreeSet<>()),
+        lastPage);
+    var namedWatches =
+        List.of(
+            new Watch(TargetType.ITEM, FOLDER + "a", 2, 3, true),
+            new Watch(TargetType.SERVICE, SERVICE.toString(), 4, 0, false));
+    var anonymousWatches =
+        List.of(
+            new Watch(TargetType.SERVICE, SERVICE.toString(), 3, 0, false),
+            new Watch(TargetType.PREFIX, FOLDER, 4, 4, false));
+    assertEquals(
+        SubscriptionListing.ofNode(
+            List.of(
+                new ClientSummary(
+                    new LastSeen(NAMED, Kind.STREAM, "n2", 0), true, 2, 1, 2, namedWatches),
+                new ClientSummary(
+                    new LastSeen(ANONYMOUS, Kind.STREAM, "n2", 300),
+                    true,
+                    2,
+                    0,
+                    Long.MAX_VALUE,
+                    anonymousWatches)),
+            2,
+            0,
+            0),
+        clients);
   }
 
   /** Records each request to the remote node as a line: topic, request, response. */

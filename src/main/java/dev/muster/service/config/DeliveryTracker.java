@@ -11,7 +11,7 @@ import dev.muster.store.core.PlainText;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.subscription.Followed;
 import dev.muster.subscription.Kind;
-import dev.muster.subscription.Listeners;
+import dev.muster.subscription.Subscribers;
 import dev.muster.subscription.Subscription;
 import jakarta.inject.Singleton;
 import java.util.function.LongFunction;
@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 /** Records which clients watch which items, and the revisions that they received. */
 @Singleton
 public class DeliveryTracker {
-  private final Listeners listeners;
+  private final Subscribers registry;
   private final DeliveryRecorder deliveries;
   private final SharedPaths sharedPaths = new SharedPaths();
 
-  DeliveryTracker(Listeners listeners, DeliveryRecorder deliveries) {
-    this.listeners = listeners;
+  DeliveryTracker(Subscribers registry, DeliveryRecorder deliveries) {
+    this.registry = registry;
     this.deliveries = deliveries;
   }
 
@@ -52,7 +52,7 @@ public class DeliveryTracker {
     return list.shared(sharedPaths);
   }
 
-  /** Subscribes a poll to many items. The caller must leave the subscription. */
+  /** Subscribes a poll to many items. The caller must close the subscription. */
   public Subscription poll(Call call, String view, Watchlist list) {
     return subscribe(call, Kind.POLL, view, new WatchedItems(list));
   }
@@ -81,11 +81,10 @@ public class DeliveryTracker {
       return Subscription.NONE;
     }
     String client = call.caller().clientId();
-    boolean isPrefix = target instanceof Followed.One one && one.isPrefix();
-    if (client != null && kind == Kind.POLL && !isPrefix && deliveries.isTurnOf(client)) {
+    if (client != null && kind == Kind.POLL && !target.isPrefix() && deliveries.isTurnOf(client)) {
       renewReports(client, target);
     }
-    return listeners.follow(call.caller().client(), kind, view, target);
+    return registry.watchConfig(call.caller().client(), kind, view, target);
   }
 
   /** Keeps a client's reports from expiring while its items do not change. */

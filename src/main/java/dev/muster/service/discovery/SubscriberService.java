@@ -11,7 +11,7 @@ import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.UnavailableException;
 import dev.muster.subscription.ClientIdentity;
 import dev.muster.subscription.ClusterSubscribers;
-import dev.muster.subscription.Standing;
+import dev.muster.subscription.SubscriberStatus;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public class SubscriberService {
   private final ReplicatedStore store;
-  private final ClusterSubscribers subscribers;
+  private final ClusterSubscribers cluster;
 
-  SubscriberService(ReplicatedStore store, ClusterSubscribers subscribers) {
+  SubscriberService(ReplicatedStore store, ClusterSubscribers cluster) {
     this.store = store;
-    this.subscribers = subscribers;
+    this.cluster = cluster;
   }
 
   public record Subscriber(
@@ -40,7 +40,7 @@ public class SubscriberService {
       @Nullable Long told,
       boolean connected,
       long heardSecondsAgo) {
-    static Subscriber of(Standing status) {
+    static Subscriber of(SubscriberStatus status) {
       ClientIdentity client = status.identity();
       return new Subscriber(
           client.client(),
@@ -50,9 +50,9 @@ public class SubscriberService {
           status.query(),
           status.node(),
           status.confirmed() < 0 ? null : status.confirmed(),
-          status.told() < 0 ? null : status.told(),
+          status.sent() < 0 ? null : status.sent(),
           status.connected(),
-          status.heardMillisAgo() / 1_000);
+          status.idleMillis() / 1_000);
     }
   }
 
@@ -68,15 +68,15 @@ public class SubscriberService {
   public Uni<Versioned<SubscriberList>> list(Call call, ServiceKey key, int limit) {
     return call.perform(Action.READ, key.address())
         .submit(
-            () -> subscribers.list(path(key), limit),
+            () -> cluster.subscribers(path(key), limit),
             found ->
                 Versioned.at(
                     store.local().revision(),
                     new SubscriberList(
                         key.name(),
-                        found.some().stream().map(Subscriber::of).toList(),
+                        found.entries().stream().map(Subscriber::of).toList(),
                         found.total(),
-                        found.notKept(),
+                        found.untracked(),
                         List.copyOf(found.silentNodes()))));
   }
 
@@ -93,7 +93,7 @@ public class SubscriberService {
     }
     return call.perform(Action.SUBSCRIBER_PUT, key.address())
         .submit(
-            () -> subscribers.confirm(path(key), client, revision),
+            () -> cluster.confirm(path(key), client, revision),
             outcome -> confirmed(client, revision, outcome));
   }
 
@@ -101,16 +101,16 @@ public class SubscriberService {
       String client, long revision, ClusterSubscribers.Confirmation outcome) {
     long latest = store.local().revision();
     return switch (outcome) {
-      case DONE -> Versioned.at(latest, new Confirmed(client, revision));
-      case AHEAD ->
+      case CONFIRMED -> Versioned.at(latest, new Confirmed(client, revision));
+      case FUTURE_REVISION ->
           throw MusterException.invalidField(
               "revision", "must be a revision that the client received. The latest is " + latest);
-      case UNSURE ->
+      case INCONCLUSIVE ->
           throw new UnavailableException(
               UnavailableException.Outcome.UNKNOWN,
               "Client '%s' was not found, but some nodes did not respond in time. Try again."
                   .formatted(client));
-      case UNKNOWN ->
+      case UNKNOWN_CLIENT ->
           throw new MusterException(
               ErrorCode.UNKNOWN_SUBSCRIBER,
               "Client '%s' is not subscribed. Send Muster-Client when opening the stream."

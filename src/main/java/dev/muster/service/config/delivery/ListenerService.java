@@ -14,14 +14,16 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.namespace.NamespaceNodes;
 import dev.muster.store.replicated.ReplicatedStore;
-import dev.muster.subscription.Client;
-import dev.muster.subscription.Client.Piece;
-import dev.muster.subscription.Client.Sort;
-import dev.muster.subscription.ClusterListeners;
-import dev.muster.subscription.ItemListeners;
-import dev.muster.subscription.ListenedPage;
-import dev.muster.subscription.ListenedPage.Spot;
-import dev.muster.subscription.Standing;
+import dev.muster.subscription.ClientSummary;
+import dev.muster.subscription.ClientSummary.ClientFilter;
+import dev.muster.subscription.ClientSummary.TargetType;
+import dev.muster.subscription.ClientSummary.Watch;
+import dev.muster.subscription.ClusterSubscribers;
+import dev.muster.subscription.ListenerCounts;
+import dev.muster.subscription.ListenerCounts.PageRequest;
+import dev.muster.subscription.ListenerCounts.Target;
+import dev.muster.subscription.ListenerStatus;
+import dev.muster.subscription.SubscriberStatus;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -38,11 +40,11 @@ public class ListenerService {
   private static final String ITEM_MARK = "=";
 
   private final ReplicatedStore store;
-  private final ClusterListeners listeners;
+  private final ClusterSubscribers cluster;
 
-  ListenerService(ReplicatedStore store, ClusterListeners listeners) {
+  ListenerService(ReplicatedStore store, ClusterSubscribers cluster) {
     this.store = store;
-    this.listeners = listeners;
+    this.cluster = cluster;
   }
 
   /** A client that watches an item, by name or through a {@code prefix}. */
@@ -59,21 +61,21 @@ public class ListenerService {
       long heardSecondsAgo,
       boolean behind,
       @Nullable String prefix) {
-    static Listener of(ItemListeners.One one, String path, String folder) {
-      Standing standing = one.standing();
-      String prefix = one.prefix(path);
+    static Listener of(ListenerStatus listener, String path, String folder) {
+      SubscriberStatus status = listener.status();
+      String prefix = listener.prefix(path);
       return new Listener(
-          standing.identity().client(),
-          standing.kind().text(),
-          standing.identity().address(),
-          standing.identity().agent(),
-          standing.query(),
-          standing.node(),
-          standing.confirmed() < 0 ? null : standing.confirmed(),
-          standing.told() < 0 ? null : standing.told(),
-          standing.connected(),
-          TimeUnit.MILLISECONDS.toSeconds(standing.heardMillisAgo()),
-          one.behind(),
+          status.identity().client(),
+          status.kind().text(),
+          status.identity().address(),
+          status.identity().agent(),
+          status.query(),
+          status.node(),
+          status.confirmed() < 0 ? null : status.confirmed(),
+          status.sent() < 0 ? null : status.sent(),
+          status.connected(),
+          TimeUnit.MILLISECONDS.toSeconds(status.idleMillis()),
+          listener.behind(),
           prefix == null ? null : prefix.substring(folder.length()));
     }
   }
@@ -90,12 +92,12 @@ public class ListenerService {
 
   /** A watched item or, if {@code prefix} is true, a watched prefix. */
   public record WatchedItem(String name, @Nullable Boolean prefix, int listeners, int behind) {
-    static WatchedItem of(ListenedPage.Line line) {
+    static WatchedItem of(ListenerCounts.Count count) {
       return new WatchedItem(
-          line.spot().name(),
-          line.spot().isPrefix() ? true : null,
-          line.listeners(),
-          line.behind());
+          count.target().name(),
+          count.target().isPrefix() ? true : null,
+          count.listeners(),
+          count.behind());
     }
   }
 
@@ -116,22 +118,22 @@ public class ListenerService {
       long current,
       boolean behind,
       @Nullable Long sinceMillis) {
-    static ClientSubscription of(Piece piece, State state) {
-      String[] place = piece.path().split("/", 4); // /branch/namespace/name
+    static ClientSubscription of(Watch watch, State state) {
+      String[] segments = watch.path().split("/", 4); // /branch/namespace/name
       return new ClientSubscription(
-          place[2],
-          piece.sort() == Sort.ITEM ? place[3] : null,
-          piece.sort() == Sort.PREFIX ? place[3] : null,
-          piece.sort() == Sort.SERVICE ? place[3] : null,
-          piece.revision(),
-          piece.current(),
-          piece.behind(),
-          piece.sort() == Sort.ITEM && piece.behind() ? since(piece, state) : null);
+          segments[2],
+          watch.type() == TargetType.ITEM ? segments[3] : null,
+          watch.type() == TargetType.PREFIX ? segments[3] : null,
+          watch.type() == TargetType.SERVICE ? segments[3] : null,
+          watch.revision(),
+          watch.current(),
+          watch.behind(),
+          watch.type() == TargetType.ITEM && watch.behind() ? modifiedMillis(watch, state) : null);
     }
 
-    private static @Nullable Long since(Piece piece, State state) {
-      Node node = state.tree().find(Path.of(piece.path()));
-      return node != null && node.stat().modifiedRevision() == piece.current()
+    private static @Nullable Long modifiedMillis(Watch watch, State state) {
+      Node node = state.tree().find(Path.of(watch.path()));
+      return node != null && node.stat().modifiedRevision() == watch.current()
           ? node.stat().modifiedMillis()
           : null;
     }
@@ -149,18 +151,18 @@ public class ListenerService {
       int follows,
       int behind,
       List<ClientSubscription> some) {
-    static ClientStatus of(Client client, State state) {
+    static ClientStatus of(ClientSummary client, State state) {
       return new ClientStatus(
           client.identity().client(),
           client.identity().address(),
           client.identity().agent(),
-          client.standing().node(),
-          client.standing().kind().text(),
+          client.lastSeen().node(),
+          client.lastSeen().kind().text(),
           client.connected(),
-          TimeUnit.MILLISECONDS.toSeconds(client.standing().heardMillisAgo()),
-          client.follows(),
+          TimeUnit.MILLISECONDS.toSeconds(client.lastSeen().idleMillis()),
+          client.watching(),
           client.behind(),
-          client.some().stream().map(piece -> ClientSubscription.of(piece, state)).toList());
+          client.sample().stream().map(watch -> ClientSubscription.of(watch, state)).toList());
     }
   }
 
@@ -174,7 +176,7 @@ public class ListenerService {
         .submit(
             () -> {
               NamespaceChecks.requireExists(store.local(), key.namespace());
-              return listeners.ofItem(path, limit);
+              return cluster.listeners(path, limit);
             },
             found -> {
               State state = store.local();
@@ -183,12 +185,14 @@ public class ListenerService {
                   new ListenerList(
                       key.name(),
                       Configs.revision(state, path),
-                      found.some().stream()
-                          .map(one -> Listener.of(one, path.toString(), folder(key.namespace())))
+                      found.entries().stream()
+                          .map(
+                              listener ->
+                                  Listener.of(listener, path.toString(), folder(key.namespace())))
                           .toList(),
                       found.total(),
                       found.behind(),
-                      found.notKept(),
+                      found.untracked(),
                       found.silentNodes()));
             });
   }
@@ -200,16 +204,16 @@ public class ListenerService {
         .submit(
             () -> {
               NamespaceChecks.requireExists(store.local(), namespace);
-              return listeners.listened(
-                  new ListenedPage.Wish(folder(namespace), prefix, after(cursor), cursor.limit()));
+              return cluster.listenerCounts(
+                  new PageRequest(folder(namespace), prefix, after(cursor), cursor.limit()));
             },
             page ->
                 Versioned.at(
                     store.local().revision(),
                     new WatchedItemPage(
-                        page.lines().stream().map(WatchedItem::of).toList(),
+                        page.counts().stream().map(WatchedItem::of).toList(),
                         next(cursor, page),
-                        page.notKept(),
+                        page.untracked(),
                         page.silentNodes())));
   }
 
@@ -218,15 +222,17 @@ public class ListenerService {
       Call call, @Nullable String search, boolean behind, int limit) {
     return call.perform(Action.READ, Address.of("clients"))
         .submit(
-            () -> listeners.clients(new Client.Wish(search, behind, limit)),
+            () -> cluster.clients(new ClientFilter(search, behind, limit)),
             found -> {
               State state = store.local();
               return Versioned.at(
                   state.revision(),
                   new ClientList(
-                      found.some().stream().map(client -> ClientStatus.of(client, state)).toList(),
+                      found.entries().stream()
+                          .map(client -> ClientStatus.of(client, state))
+                          .toList(),
                       found.total(),
-                      found.notKept(),
+                      found.untracked(),
                       found.silentNodes()));
             });
   }
@@ -235,16 +241,16 @@ public class ListenerService {
     return NamespaceNodes.configs(namespace) + "/";
   }
 
-  private static @Nullable Spot after(Cursor cursor) {
+  private static @Nullable Target after(Cursor cursor) {
     String after = cursor.after();
-    return after.isEmpty() ? null : new Spot(after.substring(1), after.startsWith(PREFIX_MARK));
+    return after.isEmpty() ? null : new Target(after.substring(1), after.startsWith(PREFIX_MARK));
   }
 
-  private static @Nullable String next(Cursor cursor, ListenedPage page) {
-    if (!page.more()) {
+  private static @Nullable String next(Cursor cursor, ListenerCounts page) {
+    if (!page.hasMore()) {
       return null;
     }
-    Spot last = page.lines().get(page.lines().size() - 1).spot();
+    Target last = page.counts().get(page.counts().size() - 1).target();
     return cursor.next((last.isPrefix() ? PREFIX_MARK : ITEM_MARK) + last.name());
   }
 }

@@ -226,7 +226,8 @@ public class RolloutService {
     Uni<List<String>> watchers =
         needsWatchers
             ? Uni.createFrom()
-                .completionStage(() -> listeners.listeners(key.path(), RequestLimits.PAGE_ITEMS_MAX))
+                .completionStage(
+                    () -> listeners.listeners(key.path(), RequestLimits.PAGE_ITEMS_MAX))
                 .map(RolloutService::shuffledNames)
             : Uni.createFrom().item(List.of());
     return call.perform(action, key.address())

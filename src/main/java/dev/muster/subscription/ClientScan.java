@@ -1,0 +1,142 @@
+package dev.muster.subscription;
+
+import dev.muster.store.core.Path;
+import dev.muster.subscription.ClientSummary.ClientFilter;
+import dev.muster.subscription.ClientSummary.LastSeen;
+import dev.muster.subscription.ClientSummary.TargetType;
+import dev.muster.subscription.ClientSummary.Watch;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Groups this node's subscribers and listeners by client. */
+final class ClientScan {
+  /** A service subscriber that has been disconnected for this long is not listed. */
+  private static final long IDLE_MILLIS_MAX = 5_000;
+
+  private final RevisionView view;
+  private final Map<ClientIdentity, Group> groups = new HashMap<>();
+
+  /** The current revisions of each shared item list, so that they are looked up only once. */
+  private final IdentityHashMap<Object, long[]> revisions = new IdentityHashMap<>();
+
+  private ClientScan(RevisionView view) {
+    this.view = view;
+  }
+
+  /** Lists the matching clients, most out of date first. */
+  static SubscriptionListing<ClientSummary> clients(
+      Subscribers registry, RevisionView view, ClientFilter filter) {
+    ClientScan scan = new ClientScan(view);
+    registry.listeners.entries.forEach(scan::addListener);
+    registry.forEachSubscriber(scan::addSubscriber);
+    List<Group> matches =
+        scan.groups.values().stream()
+            .filter(group -> filter.matches(group.summary(List.of())))
+            .toList();
+    List<ClientSummary> clients =
+        matches.stream()
+            .sorted(
+                Comparator.comparing(group -> group.summary(List.of()), ClientSummary.OLDEST_FIRST))
+            .limit(filter.limit())
+            .map(group -> group.summary(scan.sample(group)))
+            .toList();
+    return SubscriptionListing.ofNode(clients, matches.size(), 0, registry.untracked());
+  }
+
+  private void addListener(ListenerEntry entry) {
+    Group group = addRequest(entry.status(0, view), entry.targets.size());
+    group.listeners.add(entry);
+    long[] current = entry.isWaitingBatch() ? new long[0] : currentRevisions(entry.targets);
+    for (int i = 0; i < current.length; i++) {
+      if (entry.isBehind(i, current[i], view)) {
+        group.addBehind(entry.heldRevision(i));
+      }
+    }
+  }
+
+  private void addSubscriber(Path service, SubscriberStatus status) {
+    if (status.connected() || status.idleMillis() < IDLE_MILLIS_MAX) {
+      Group group = addRequest(status, 1);
+      long current = view.service(service);
+      long held = Math.max(0, status.heldRevision());
+      if (held < current) {
+        group.addBehind(held);
+      }
+      group.services.add(
+          new Watch(TargetType.SERVICE, service.toString(), held, current, held < current));
+    }
+  }
+
+  private Group addRequest(SubscriberStatus status, int targets) {
+    Group group = groups.computeIfAbsent(status.identity().key(), key -> new Group(status));
+    group.watching += targets;
+    group.connected |= status.connected();
+    group.latest = status.idleMillis() < group.latest.idleMillis() ? status : group.latest;
+    return group;
+  }
+
+  private long[] currentRevisions(Followed targets) {
+    long[] current = revisions.get(targets.sameItems());
+    if (current == null) {
+      current = new long[targets.size()];
+      Arrays.setAll(current, i -> view.config(targets.path(i), targets.isPrefix()));
+      if (targets.isBatch()) {
+        revisions.put(targets.sameItems(), current);
+      }
+    }
+    return current;
+  }
+
+  /** Samples the first targets of each request, and the first that are out of date. */
+  private List<Watch> sample(Group group) {
+    int max = SubscriberLimits.CLIENT_SAMPLE_MAX;
+    List<Watch> watches = new ArrayList<>(group.services);
+    for (ListenerEntry entry : group.listeners) {
+      Followed targets = entry.targets;
+      TargetType type = targets.isPrefix() ? TargetType.PREFIX : TargetType.ITEM;
+      long[] all = entry.isWaitingBatch() ? null : currentRevisions(targets);
+      int end = all == null ? Math.min(targets.size(), max) : all.length;
+      for (int i = 0, behind = 0; i < end && behind < max; i++) {
+        long current = all == null ? view.config(targets.path(i), false) : all[i];
+        boolean isBehind = entry.isBehind(i, current, view);
+        behind += isBehind ? 1 : 0;
+        if (isBehind || i < max) {
+          long held = Math.max(0, entry.heldRevision(i));
+          watches.add(new Watch(type, targets.path(i), held, current, isBehind));
+        }
+      }
+    }
+    return ClientSummary.sampleOf(watches.stream());
+  }
+
+  /** The requests of one client. */
+  private static final class Group {
+    final List<ListenerEntry> listeners = new ArrayList<>(1);
+    final List<Watch> services = new ArrayList<>(0);
+    SubscriberStatus latest;
+    boolean connected;
+    int watching;
+    int behind;
+    long oldestRevision = Long.MAX_VALUE;
+
+    Group(SubscriberStatus first) {
+      latest = first;
+    }
+
+    void addBehind(long heldRevision) {
+      behind++;
+      oldestRevision = Math.min(oldestRevision, heldRevision);
+    }
+
+    ClientSummary summary(List<Watch> sample) {
+      var lastSeen =
+          new LastSeen(latest.identity(), latest.kind(), latest.node(), latest.idleMillis());
+      return new ClientSummary(lastSeen, connected, watching, behind, oldestRevision, sample);
+    }
+  }
+}

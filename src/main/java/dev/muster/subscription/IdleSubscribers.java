@@ -1,0 +1,64 @@
+package dev.muster.subscription;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Anonymous subscribers between two requests that have the same address, user agent, kind and
+ * query. Only their revisions distinguish them. Guarded by their {@link SubscriberTable}.
+ */
+final class IdleSubscribers {
+  /** Entries that confirmed everything they were sent, by the confirmed revision. */
+  private final NavigableMap<Long, Deque<SubscriberEntry>> confirmed = new TreeMap<>();
+
+  /** The other entries, by the revision that they were sent. */
+  private final NavigableMap<Long, Deque<SubscriberEntry>> unconfirmed = new TreeMap<>();
+
+  void add(SubscriberEntry entry) {
+    (entry.confirmed >= entry.sent ? confirmed : unconfirmed)
+        .computeIfAbsent(Math.max(entry.sent, entry.confirmed), revision -> new ArrayDeque<>())
+        .add(entry);
+  }
+
+  /** Removes and returns the best match for a client that has a revision, or null if none fits. */
+  @Nullable SubscriberEntry take(long revision) {
+    // Checked first, so that a repeated confirmation is not credited to another client.
+    if (confirmed.containsKey(revision)) {
+      return take(confirmed, revision);
+    }
+    for (var entries : List.of(unconfirmed, confirmed)) {
+      Long floor = entries.floorKey(revision);
+      if (floor != null) {
+        return take(entries, floor);
+      }
+    }
+    // The last response may have been lost, so that the client retries with its old revision.
+    var later = unconfirmed.higherEntry(revision);
+    return later != null && later.getValue().element().confirmed == revision
+        ? take(unconfirmed, later.getKey())
+        : null;
+  }
+
+  private static SubscriberEntry take(Map<Long, Deque<SubscriberEntry>> entries, long revision) {
+    Deque<SubscriberEntry> queue = Objects.requireNonNull(entries.get(revision));
+    if (queue.size() == 1) {
+      entries.remove(revision);
+    }
+    return queue.remove();
+  }
+
+  /** Removes the matching entries, and returns whether none are left. */
+  boolean prune(Predicate<SubscriberEntry> expired) {
+    for (var entries : List.of(confirmed, unconfirmed)) {
+      entries.values().removeIf(queue -> queue.removeIf(expired) && queue.isEmpty());
+    }
+    return confirmed.isEmpty() && unconfirmed.isEmpty();
+  }
+}

@@ -1,0 +1,28 @@
+package dev.muster.subscription;
+
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+
+/**
+ * The current revisions that a scan compares clients with. A missing target has revision 0.
+ *
+ * @param node the name of this node
+ */
+record RevisionView(State state, ItemRevisions items, long nowMillis, String node) {
+  /** Returns an item's revision or, for a prefix, the revision of the folder that contains it. */
+  long config(String path, boolean isPrefix) {
+    return isPrefix
+        ? state.tree().subtreeRevision(Path.trusted(path.substring(0, path.lastIndexOf('/'))))
+        : items.published(state, Path.trusted(path));
+  }
+
+  long service(Path path) {
+    Node service = state.tree().find(path);
+    return service == null ? 0 : service.stat().subtreeRevision();
+  }
+
+  boolean isCanary(String path, long revision) {
+    return revision > 0 && items.canary(state, Path.trusted(path)) == revision;
+  }
+}
