@@ -66,7 +66,7 @@ public enum Action {
   DRAIN_DELETE("drain.delete", Verb.REGISTER, Audit.ALWAYS),
   SUBSCRIBER_PUT("subscriber.put", Verb.READ, Audit.DENIALS),
 
-  // Sessions, which their secrets protect
+  // Sessions. The session secret authorizes these.
   SESSION_CREATE("session.create", null, Audit.DENIALS),
   SESSION_PUT("session.put", null, Audit.DENIALS),
   SESSION_DELETE("session.delete", null, Audit.DENIALS),

@@ -69,7 +69,9 @@ public final class Call {
     return this;
   }
 
-  /** Sets the account that pays for waiting. Without one, the adapter must have paid already. */
+  /**
+   * Sets the memory account that a wait is charged to. If unset, the adapter reserves the memory.
+   */
   public Call chargedTo(Account account) {
     memory = account;
     return this;
@@ -81,7 +83,7 @@ public final class Call {
     return this;
   }
 
-  /** Sets on whose behalf and why the caller says it makes a change. */
+  /** Sets the author and the reason that the caller declares for a change. */
   public Call attributedTo(String author, String reason) {
     declaredAuthor = author;
     message = reason;

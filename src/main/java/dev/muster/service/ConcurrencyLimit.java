@@ -14,7 +14,9 @@ public final class ConcurrencyLimit {
   private final String detail;
 
   /**
-   * @param what names the operations in the error message, such as {@code imports}
+   * Creates a limit.
+   *
+   * @param what the plural name of the operations for the error message, such as {@code imports}
    */
   public ConcurrencyLimit(int atOnceMax, ErrorCode code, String what) {
     this.free = new Semaphore(atOnceMax);

@@ -21,7 +21,7 @@ public final class ConnectionAccess {
   private final Supplier<Identity> credentials;
   private volatile Resolved resolved;
 
-  /** What the credentials meant at one version of the access data. */
+  /** The identity and grants that the credentials resolved to at one version of the access data. */
   private record Resolved(@Nullable Node accessData, boolean valid, Identity who, Rights rights) {}
 
   /** Authenticates a connection. The supplier throws a {@link MusterException} once revoked. */

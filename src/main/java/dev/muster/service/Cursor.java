@@ -72,7 +72,7 @@ public final class Cursor {
     return page.apply(entries, null);
   }
 
-  /** The name that the page begins after; {@code ""} for the first page. */
+  /** Returns the name that the page starts after, or {@code ""} for the first page. */
   public String after() {
     return after;
   }

@@ -4,6 +4,7 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.InvalidPathException;
 import dev.muster.store.core.LimitExceededException;
+import dev.muster.store.core.Limits;
 import dev.muster.store.core.Refusal;
 import dev.muster.store.core.Reply;
 import dev.muster.store.replicated.RejectedException;
@@ -50,11 +51,22 @@ public final class Errors {
 
   /** Converts a rejection with a more specific code, such as {@code unknown-item}. */
   public static MusterException of(ErrorCode code, Reply.Refused refused) {
-    MusterException problem = new MusterException(code, refused.detail());
+    MusterException problem = new MusterException(code, describe(refused));
     if (code == ErrorCode.TOO_MANY_SESSIONS) {
       problem.header("Retry-After", "1");
     }
     return problem.withActual(refused.actual());
+  }
+
+  /** Rewords the messages that the state machine cannot change, because snapshots contain them. */
+  private static String describe(Reply.Refused refused) {
+    String stored = refused.detail();
+    return switch (refused.why()) {
+      case DATA_BUDGET -> stored.replace("the tree would weigh", "the data would grow to");
+      case TOO_MANY_SESSIONS, TOO_MANY_EPHEMERALS -> stored.replace("as many as it may", "which is the limit");
+      case SUBTREE_TOO_LARGE -> "The request would delete " + refused.actual() + " nodes, but the limit is " + Limits.SUBTREE_DELETE_NODES_MAX + ". Delete the subtree in parts.";
+      default -> stored;
+    };
   }
 
   /** Converts a failure. An unexpected one is logged with an id that the client also gets. */

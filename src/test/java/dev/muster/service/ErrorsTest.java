@@ -61,7 +61,7 @@ class ErrorsTest {
       }
     }
     for (ErrorCode code : ErrorCode.values()) {
-      assertTrue(used.contains(code.name()), "nothing answers with " + code);
+      assertTrue(used.contains(code.name()), "no source file uses " + code);
     }
   }
 

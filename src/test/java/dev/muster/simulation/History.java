@@ -23,23 +23,22 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What was seen first at each position of the log: whoever comes there later must see the same. */
+/** Records the first result at each log position, and checks that all other replicas match it. */
 final class History {
 
-  /** An entry in the log. */
   record Logged(long position, Bytes bytes) {
     Entry decode() {
       return EntryCodec.decode(position, bytes.array(), 0, bytes.length());
     }
   }
 
-  /** A batch of commands, by who asked for it and which of his it is. */
+  /** Identifies an entry across retries. */
   record Id(String proposer, long incarnation, long sequence) {}
 
   /**
-   * A state as bytes.
+   * An encoded state.
    *
-   * @param next index of the log's entry after it
+   * @param next the index of the next log entry to apply
    */
   record Snapshot(Bytes bytes, int next) {
     State read() {
@@ -53,7 +52,7 @@ final class History {
   private final Map<Id, List<Reply>> answers = new HashMap<>();
   private final Set<String> met = new TreeSet<>();
 
-  /** Compares a step with what others saw at the same position. */
+  /** Checks a result against what other replicas got at the same position. */
   void applied(Logged logged, Entry entry, Step step) {
     long position = logged.position();
     Id id = new Id(entry.proposer(), entry.incarnation(), entry.sequence());
@@ -61,14 +60,14 @@ final class History {
       Long before = positions.putIfAbsent(id, position);
       assertEquals(position, before == null ? position : before, () -> id + " was applied twice");
       List<Reply> known = answers.putIfAbsent(id, step.replies());
-      assertEquals(known == null ? step.replies() : known, step.replies(), "another answer");
+      assertEquals(known == null ? step.replies() : known, step.replies(), "replicas replied differently");
     }
     if (step.verdict() == Proposer.Verdict.REPEATED) {
       List<Reply> first = answers.get(id);
-      assertNotNull(first, () -> id + " is called repeated and was never applied");
+      assertNotNull(first, () -> id + " is reported as repeated but was never applied");
       Proposer proposer = step.state().proposers().get(entry.proposer());
       List<Reply> kept = proposer == null ? null : proposer.answersTo(entry.sequence());
-      assertEquals(first, kept == null ? first : kept, "a repeated entry's answer");
+      assertEquals(first, kept == null ? first : kept, "replies to a repeated entry");
     }
     met.add(step.verdict().toString());
     step.events().forEach(event -> met.add(event.type().toString()));
@@ -88,12 +87,12 @@ final class History {
     return answers.get(id);
   }
 
-  /** The names of verdicts, refusals and events that came up. */
+  /** Returns the names of the verdicts, rejection reasons and event types that occurred. */
   Set<String> met() {
     return met;
   }
 
-  /** Takes a snapshot, which must be the bytes that any other replica wrote there. */
+  /** Takes a snapshot, and checks that it equals those of other replicas at the same position. */
   Snapshot snapshot(State state, int next) {
     byte[] bytes = write(state);
     byte[] known = snapshots.putIfAbsent(state.applied(), bytes);
@@ -101,7 +100,7 @@ final class History {
         known == null ? bytes : known, bytes, () -> "replicas differ at " + state.applied());
     State read = read(bytes);
     Invariants.check(read);
-    assertEquals(state, read, () -> "the snapshot of entry " + state.applied() + " lost something");
+    assertEquals(state, read, () -> "the snapshot of entry " + state.applied() + " differs from the state");
     return new Snapshot(Bytes.wrap(bytes), next);
   }
 

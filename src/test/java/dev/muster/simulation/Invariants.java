@@ -23,18 +23,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What holds of every state and of every step, whatever was applied. */
+/** The invariants of every state and every transition. */
 public final class Invariants {
   private Invariants() {}
 
-  /** The state by itself: sums, bookkeeping, revisions up the tree. */
+  /** Checks one state: subtree totals, indexes, revisions and retained replies. */
   public static void check(State state) {
     Set<Path> perishable = new TreeSet<>();
     Map<Long, Set<Path>> owned = new TreeMap<>();
     state.sessions().keySet().forEach(id -> owned.put(id, new TreeSet<>()));
     checkNode(state, Path.ROOT, state.tree().root(), perishable, owned);
 
-    assertEquals(perishable, new TreeSet<>(state.tree().perishable()), "perishable nodes");
+    assertEquals(perishable, new TreeSet<>(state.tree().perishable()), "expirable nodes");
     state
         .sessions()
         .forEach(
@@ -44,11 +44,11 @@ public final class Invariants {
               assertTrue(session.openedMillis() <= state.timeMillis(), "opened in the future");
             });
     for (Proposer proposer : state.proposers().values()) {
-      assertTrue(proposer.answers().size() <= Limits.ENTRIES_IN_FLIGHT_MAX, "too many answers");
+      assertTrue(proposer.answers().size() <= Limits.ENTRIES_IN_FLIGHT_MAX, "too many retained replies");
       assertEquals(
           proposer.sequence(),
           proposer.answers().get(proposer.answers().size() - 1).sequence(),
-          "the newest answer is the last entry's");
+          "the newest replies belong to the last entry");
     }
   }
 
@@ -72,7 +72,7 @@ public final class Invariants {
     }
     assertEquals(nodes, node.subtreeNodes(), () -> "nodes at and under " + path);
     assertEquals(bytes, node.subtreeBytes(), () -> "bytes at and under " + path);
-    assertTrue(stat.subtreeRevision() >= newestBelow, () -> path + " is older than what it holds");
+    assertTrue(stat.subtreeRevision() >= newestBelow, () -> path + " is older than its descendants");
     assertTrue(stat.subtreeRevision() <= state.revision(), () -> path + " is from the future");
     assertTrue(
         stat.createdRevision() <= stat.modifiedRevision(),
@@ -91,7 +91,7 @@ public final class Invariants {
     }
   }
 
-  /** From one state to the next: nothing goes back, and the events tell all that changed. */
+  /** Checks a transition: counters never decrease, and the events describe every change. */
   public static void checkStep(State before, Step step) {
     State after = step.state();
     check(after);
@@ -113,7 +113,7 @@ public final class Invariants {
     checkEvents(before, step);
   }
 
-  /** What was touched got a new revision; what was not is the very same node. */
+  /** Checks that changed nodes have a new revision and unchanged nodes are the same objects. */
   private static void checkAges(Path path, Node before, Node after, long revisionBefore) {
     if (before == after) {
       return;
@@ -130,7 +130,7 @@ public final class Invariants {
     }
   }
 
-  /** A watcher that knew the tree before and hears the events knows the tree after. */
+  /** Checks that replaying the events on the old tree gives the new tree. */
   private static void checkEvents(State before, Step step) {
     Map<Path, Node> known = nodes(before.tree());
     long revision = before.revision();
@@ -154,7 +154,7 @@ public final class Invariants {
       }
     }
     Map<Path, Node> after = nodes(step.state().tree());
-    assertEquals(after.keySet(), known.keySet(), "what the events told");
+    assertEquals(after.keySet(), known.keySet(), "paths after replaying the events");
     after.forEach(
         (path, node) -> {
           Node told = known.get(path);
@@ -166,7 +166,7 @@ public final class Invariants {
         });
   }
 
-  /** All paths of a tree, parents before children. */
+  /** Returns all paths of a tree, parents before children. */
   public static List<Path> paths(Tree tree) {
     List<Path> paths = new ArrayList<>();
     collect(Path.ROOT, tree.root(), paths, new HashMap<>());

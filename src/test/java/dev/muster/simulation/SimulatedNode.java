@@ -16,13 +16,15 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 
-/** One node: a replica that applies the log at its own pace, and a proposer that asks again. */
+/**
+ * A simulated node: a replica that applies the log at its own pace, and a proposer that retries.
+ */
 final class SimulatedNode {
   private final String name;
   private final History history;
   private final TreeMap<Long, byte[]> inFlight = new TreeMap<>();
   private State state = State.EMPTY;
-  private int next; // index of the log's entry to apply next
+  private int next; // The index of the next log entry to apply.
   private long incarnation = 1;
   private long sequence;
 
@@ -50,7 +52,7 @@ final class SimulatedNode {
     return entry;
   }
 
-  /** What the node has proposed and not seen applied, in order. */
+  /** Returns the entries that this node has proposed but not yet applied, in order. */
   Collection<byte[]> unanswered() {
     return inFlight.values();
   }
@@ -64,20 +66,20 @@ final class SimulatedNode {
       history.applied(logged, entry, step);
     } catch (AssertionError broken) {
       throw new AssertionError(
-          "node %s, run %d, at entry %d: %s; the entry is %s"
+          "node %s, incarnation %d, at entry %d: %s; the entry is %s"
               .formatted(name, incarnation, logged.position(), broken.getMessage(), entry),
           broken);
     }
     state = step.state();
     if (entry.proposer().equals(name) && entry.incarnation() == incarnation) {
-      assertNotEquals(Proposer.Verdict.STALE, step.verdict(), "an entry of the present run");
+      assertNotEquals(Proposer.Verdict.STALE, step.verdict(), "an entry of the current incarnation");
       if (step.verdict() != Proposer.Verdict.OUT_OF_ORDER) {
         inFlight.remove(entry.sequence());
       }
     }
   }
 
-  /** A follower that is far behind gets a snapshot: its own entries are answered from it. */
+  /** Installs a snapshot, and checks that it holds the replies to this node's skipped entries. */
   void install(History.Snapshot snapshot) {
     state = snapshot.read();
     next = snapshot.next();
@@ -87,13 +89,13 @@ final class SimulatedNode {
     }
     for (Long answered : List.copyOf(inFlight.headMap(self.sequence(), true).keySet())) {
       List<Reply> answers = self.answersTo(answered);
-      assertNotNull(answers, () -> name + " cannot learn what became of its entry " + answered);
+      assertNotNull(answers, () -> name + " cannot find the replies to its entry " + answered);
       assertEquals(history.answers(new History.Id(name, incarnation, answered)), answers);
       inFlight.remove(answered);
     }
   }
 
-  /** Forgets all that was in memory; what was under way may still arrive. */
+  /** Restarts from a snapshot. Entries of the previous incarnation may still reach the log. */
   void restart(History.Snapshot from) {
     incarnation++;
     sequence = 0;

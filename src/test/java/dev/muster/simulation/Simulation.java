@@ -9,10 +9,10 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * A cluster in one thread: nodes propose random commands through a network that loses, repeats and
- * reorders, into one log that each node applies at its own pace. Nodes are restarted from the log's
- * beginning or from any snapshot ever taken, or get a snapshot while they run. The same seed is the
- * same run. What is checked on the way is in {@link History} and {@link Invariants}.
+ * A deterministic, single-threaded cluster. Nodes propose random commands over a network that
+ * drops, duplicates and reorders messages, and each applies the shared log at its own pace. Nodes
+ * restart from the beginning or from any snapshot, or install a snapshot while running. {@link
+ * History} and {@link Invariants} do the checking.
  */
 final class Simulation {
   private static final int COMMANDS_MAX = 4;
@@ -37,7 +37,7 @@ final class Simulation {
     snapshots.add(nodes.get(0).snapshot());
   }
 
-  /** Lets so many things happen, then brings all nodes to the log's end. */
+  /** Runs the given number of random steps, and then lets all nodes catch up. */
   Simulation run(int steps) {
     for (int i = 0; i < steps; i++) {
       step(nodes.get(random.nextInt(nodes.size())));
@@ -72,7 +72,7 @@ final class Simulation {
     if (!node.mayPropose()) {
       return;
     }
-    clockMillis += random.nextInt(2_000) - 500; // clocks differ, and go back
+    clockMillis += random.nextInt(2_000) - 500; // Clocks differ between nodes and can go backwards.
     List<Command> batch = new ArrayList<>();
     for (int i = random.nextInt(COMMANDS_MAX + 1); i > 0; i--) {
       batch.add(workload.next(node.state()));
@@ -80,7 +80,7 @@ final class Simulation {
     network.add(node.propose(clockMillis, batch));
   }
 
-  /** Any message arrives, or is lost; now and then it arrives once more later. */
+  /** Delivers, drops or duplicates one of the oldest messages. */
   private void deliver() {
     if (network.isEmpty()) {
       return;
@@ -96,7 +96,7 @@ final class Simulation {
     append(message);
   }
 
-  /** Raft's log holds entries of its own, too, so that ours have gaps between them. */
+  /** Appends an entry, sometimes after a gap that stands for one of Raft's own entries. */
   private void append(byte[] message) {
     position += random.nextInt(10) == 0 ? 2 : 1;
     log.add(new History.Logged(position, Bytes.wrap(message)));
@@ -108,7 +108,7 @@ final class Simulation {
     }
   }
 
-  /** The network heals: every node learns what became of all that it proposed. */
+  /** Heals the network, and checks that every node applies all of its pending entries. */
   private void settle() {
     for (SimulatedNode node : nodes) {
       apply(node, log.size());
@@ -117,15 +117,13 @@ final class Simulation {
     for (SimulatedNode node : nodes) {
       apply(node, log.size());
       if (!node.unanswered().isEmpty()) {
-        throw new AssertionError(node + " was never told what became of its entries");
+        throw new AssertionError(node + " still has pending entries");
       }
     }
     nodes.forEach(SimulatedNode::snapshot);
   }
 
-  /**
-   * Cuts the log at every entry: a node that goes on there from a snapshot ends like all others.
-   */
+  /** Checks that replaying from a snapshot at any log position reaches the same final state. */
   void replayFromEveryCut() {
     byte[] end = History.write(nodes.get(0).state());
     SimulatedNode whole = new SimulatedNode("whole", history);
@@ -134,18 +132,18 @@ final class Simulation {
       part.restart(whole.snapshot());
       apply(part, log.size());
       if (!Arrays.equals(end, History.write(part.state()))) {
-        throw new AssertionError("replayed from entry " + cut + ", the log ends elsewhere");
+        throw new AssertionError("replayed from entry " + cut + ", the final state differs");
       }
       apply(whole, 1);
     }
   }
 
-  /** The names of verdicts, refusals and events that came up. */
+  /** Returns the names of the verdicts, rejection reasons and event types that occurred. */
   Set<String> met() {
     return history.met();
   }
 
-  /** All that the run came to: the same for the same seed. */
+  /** Returns the encoded final state. */
   byte[] end() {
     return History.write(nodes.get(0).state());
   }

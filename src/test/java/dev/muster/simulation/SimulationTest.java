@@ -16,13 +16,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Replicas agree however they lag and are restarted. A few seeds by default; many with {@code
- * ./mvnw test -Dtest=SimulationTest -Dmuster.simulation.seeds=1000}, from another one on with
- * {@code -Dmuster.simulation.from=4711}.
+ * Checks that replicas agree despite lag and restarts. Run more seeds with {@code ./mvnw test
+ * -Dtest=SimulationTest -Dmuster.simulation.seeds=1000}, and choose the first one with {@code
+ * -Dmuster.simulation.from=4711}.
  */
 class SimulationTest {
 
-  /** What takes thousands of nodes, or of sessions, or chance; the tests of the core have it. */
+  /** These rejections need more data than a short run creates. The core's unit tests cover them. */
   private static final Set<String> BEYOND_A_SMALL_RUN =
       Stream.of(
               Refusal.SUBTREE_TOO_LARGE,
@@ -49,7 +49,7 @@ class SimulationTest {
     new Simulation(seed).run(250).replayFromEveryCut();
   }
 
-  /** A run that never met a repeated entry would prove nothing about repeated entries. */
+  /** A run that never produces a repeated entry, for example, proves nothing about them. */
   @Test
   void runsMeetWhatTheyAreFor() {
     Set<String> met = new TreeSet<>();
@@ -60,7 +60,7 @@ class SimulationTest {
     Stream.of(Refusal.values()).forEach(why -> wanted.add(why.toString()));
     wanted.removeAll(BEYOND_A_SMALL_RUN);
     wanted.removeAll(met);
-    assertEquals(Set.of(), wanted, "never came up");
+    assertEquals(Set.of(), wanted, "not covered");
   }
 
   @Test

@@ -19,8 +19,8 @@ import java.util.Random;
 import org.pcollections.TreePMap;
 
 /**
- * Commands that get in each other's way: few names, few sessions that own much and end often, a
- * budget that is soon full. A part comes from {@link RandomCommands}, for the width.
+ * Generates conflicting commands: few names, few sessions that own many nodes and end often, and a
+ * budget that fills quickly. Some come from {@link RandomCommands}, for variety.
  */
 final class Workload {
   private static final String[] NAMES = {"a", "b", "c", "d", "e", "n-"};
@@ -37,7 +37,7 @@ final class Workload {
     this.wide = new RandomCommands(random);
   }
 
-  /** A command that makes sense to somebody who knows this state, which may be an old one. */
+  /** Returns a command that is plausible for the state, which may be stale when it is applied. */
   Command next(State state) {
     int die = random.nextInt(100);
     if (die < 20) {
@@ -61,7 +61,7 @@ final class Workload {
     return random.nextInt(6) == 0 ? List.of(guard(state)) : List.of();
   }
 
-  /** One that holds, unless the state is old by now or it misses on purpose. */
+  /** Returns a guard that holds in the state or, one time in four, just fails. */
   private Guard guard(State state) {
     Path path = present(state, 3);
     Node node = Objects.requireNonNull(state.tree().find(path));
@@ -119,7 +119,7 @@ final class Workload {
     };
   }
 
-  /** Any node that is there, not deeper than so many segments. */
+  /** Returns the path of a random existing node, at most {@code depthMax} segments deep. */
   private Path present(State state, int depthMax) {
     Path path = Path.ROOT;
     Node node = state.tree().root();

@@ -7,7 +7,7 @@ import dev.muster.protocol.http.adapter.Exchange;
 import dev.muster.protocol.http.adapter.Routes;
 import dev.muster.service.Action;
 import dev.muster.service.Cursor;
-import dev.muster.service.cluster.NodeReadiness;
+import dev.muster.service.cluster.ReplicaStatus;
 import dev.muster.service.namespace.Namespace;
 import dev.muster.service.namespace.NamespaceService;
 import dev.muster.service.watch.ReadOptions;
@@ -24,10 +24,10 @@ class ConsoleRoutes {
   private static final int DEFAULT_TYPE = 0;
   private static final int CUSTOM_TYPE = 2;
 
-  private final NodeReadiness readiness;
+  private final ReplicaStatus readiness;
   private final NamespaceService namespaces;
 
-  ConsoleRoutes(NodeReadiness readiness, NamespaceService namespaces) {
+  ConsoleRoutes(ReplicaStatus readiness, NamespaceService namespaces) {
     this.readiness = readiness;
     this.namespaces = namespaces;
   }

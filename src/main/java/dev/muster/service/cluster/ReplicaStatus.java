@@ -34,7 +34,7 @@ public class ReplicaStatus {
   /**
    * This node's contact with a leader.
    *
-   * @param lost how long it has had none, or zero while it has one
+   * @param lost how long this node has been without a leader, or zero while it has one
    */
   public record LeaderContact(boolean known, Duration lost) {}
 
@@ -50,7 +50,12 @@ public class ReplicaStatus {
     return new LeaderContact(known, Duration.ofNanos(known ? 0 : Math.max(0, now - ledNanos)));
   }
 
-  /** Returns whether the cluster was restored from a backup after a revision. */
+  /** Returns whether this node knows a leader and has caught up with it. */
+public boolean isReady() {
+return store.status().ready();
+}
+
+/** Returns whether the cluster was restored from a backup after a revision. */
   public boolean wasRestoredAfter(long revision) {
     return revision < store.local().restoredRevision();
   }

@@ -53,7 +53,10 @@ public final class KeepAlive {
     return !store.local().sessions().containsKey(session);
   }
 
-  /** Yields whether the leader recorded the renewal. If not, the client should reconnect. */
+  /**
+   * Renews the session. Completes with false if the leader did not record the renewal, in which
+   * case the client should reconnect.
+   */
   public CompletableFuture<Boolean> renew() {
     return sessions.renew(session).exceptionally(unconfirmed -> false);
   }

@@ -139,7 +139,7 @@ public class TreeService {
     return perform(call, create.action(), Verb.WRITE, path)
         .submit(
             () -> {
-              RawTree fenced = call.fenced(tree, tree::over);
+              RawTree fenced = call.fenced(tree, RawTree::new);
               return create.life() instanceof Life.Ephemeral ephemeral
                   ? sessions
                       .authenticate(ephemeral.session(), create.sessionSecret())
@@ -159,7 +159,7 @@ public class TreeService {
       Call call, Path path, boolean recursive, Precondition precondition) {
     return perform(call, Action.NODE_DELETE, Verb.WRITE, path)
         .submit(
-            () -> call.fenced(tree, tree::over).delete(path, recursive, precondition),
+            () -> call.fenced(tree, RawTree::new).delete(path, recursive, precondition),
             done ->
                 Versioned.at(done.revision(), new NodeDeleted(path.toString(), done.revision())));
   }

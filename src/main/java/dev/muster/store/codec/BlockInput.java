@@ -2,12 +2,13 @@ package dev.muster.store.codec;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/** Reads the blocks of {@link BlockOutput}; what it hands out has the right checksum. */
+/** Reads the blocks that {@link BlockOutput} wrote, and verifies their checksums. */
 final class BlockInput {
   /**
-   * Larger blocks are believed only as their bytes arrive: a wrong length must not fill the heap.
+   * Larger blocks are allocated as their bytes arrive, so a corrupt length cannot fill the heap.
    */
   private static final int BUFFER_BYTES = 128 << 10;
 
@@ -23,16 +24,16 @@ final class BlockInput {
   }
 
   /**
-   * The next block; an empty one is the end. Its bytes are valid until the next call.
+   * Reads the next block, which is valid until the next call. An empty block marks the end.
    *
-   * @throws UnreadableException if the block is damaged or cut off
+   * @throws UnreadableException if the block is corrupt or truncated
    */
   Input next(String writer) throws IOException {
     byte[] frame = in.readNBytes(BlockOutput.FRAME_BYTES);
     if (frame.length < BlockOutput.FRAME_BYTES) {
       throw damaged("unexpected end of data");
     }
-    int length = getInt(frame, 0);
+    int length = ByteBuffer.wrap(frame).getInt();
     if (length < 0) {
       throw damaged("negative block length");
     }
@@ -49,7 +50,7 @@ final class BlockInput {
     }
     crc.update(frame, 0, Integer.BYTES);
     crc.update(content, 0, length);
-    if ((int) crc.getValue() != getInt(frame, Integer.BYTES)) {
+    if ((int) crc.getValue() != ByteBuffer.wrap(frame).getInt(Integer.BYTES)) {
       throw damaged("checksum mismatch");
     }
     blocks++;
@@ -60,11 +61,5 @@ final class BlockInput {
     return new UnreadableException(source + " is damaged in block " + (blocks + 1) + ": " + what);
   }
 
-  private static int getInt(byte[] from, int offset) {
-    int value = 0;
-    for (int i = 0; i < Integer.BYTES; i++) {
-      value = (value << 8) | (from[offset + i] & 0xFF);
-    }
-    return value;
-  }
+  
 }

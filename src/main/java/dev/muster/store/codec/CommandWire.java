@@ -21,7 +21,7 @@ import dev.muster.store.core.Guard;
 import dev.muster.store.core.Path;
 import org.pcollections.PSortedMap;
 
-/** What the log's entries hold. The tables are the format's documentation. */
+/** The encoding of the commands in log entries. These tables define the format. */
 final class CommandWire {
   private CommandWire() {}
 

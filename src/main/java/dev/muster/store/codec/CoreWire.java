@@ -17,7 +17,7 @@ import dev.muster.store.core.Path;
 import dev.muster.store.core.Stat;
 import org.pcollections.PSortedMap;
 
-/** What commands, replies and snapshots have in common. */
+/** The encodings that commands, replies and snapshots share. */
 final class CoreWire {
   private CoreWire() {}
 
@@ -51,8 +51,8 @@ final class CoreWire {
               record(Life.Ephemeral::new, SESSION_ID.from(Life.Ephemeral::session))));
 
   /**
-   * Revisions and times as differences from those of the creation, which most nodes never leave:
-   * one byte each instead of up to six.
+   * Encodes revisions and times relative to the node's creation. Most nodes never change, so each
+   * takes one byte instead of up to six.
    */
   static final Wire<Stat> STAT = Wire.of(CoreWire::writeStat, CoreWire::readStat);
 

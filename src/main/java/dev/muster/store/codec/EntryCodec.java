@@ -9,9 +9,9 @@ import dev.muster.store.core.Entry;
 import java.util.List;
 
 /**
- * Entries of the log as bytes: the format's number, the version that wrote the entry, who proposed
- * it and when, the commands. The first two stay where they are in every format to come, so that a
- * node that cannot read an entry can say who wrote it.
+ * Encodes a log entry as the format number, the writer's version, the time, the proposer and the
+ * commands. The first two fields are the same in every format, so a node that cannot read an entry
+ * can report which version wrote it.
  */
 public final class EntryCodec {
   static final int FORMAT = 1;
@@ -32,19 +32,19 @@ public final class EntryCodec {
   }
 
   /**
-   * Reads the entry that is exactly these bytes.
+   * Decodes an entry that fills the given range.
    *
-   * @param position where in the log it stands, for the message
-   * @throws UnreadableException if it is damaged or was written by a newer version
+   * @param position the entry's log position, for error messages
+   * @throws UnreadableException if the entry is corrupt or was written by a newer version
    */
   public static Entry decode(long position, byte[] buffer, int offset, int length) {
     return decode("entry " + position, buffer, offset, length);
   }
 
   /**
-   * Reads the entry that is exactly these bytes, wherever they come from.
+   * Decodes an entry whose log position is unknown.
    *
-   * @throws UnreadableException if it is damaged or was written by a newer version
+   * @throws UnreadableException if the entry is corrupt or was written by a newer version
    */
   public static Entry decode(byte[] buffer, int offset, int length) {
     return decode("an entry", buffer, offset, length);
@@ -63,7 +63,7 @@ public final class EntryCodec {
       in.end();
       return entry;
     } catch (IllegalArgumentException refused) {
-      // A record that no node would have proposed, refused by its own constructor.
+      // A record's constructor rejected its fields, so no node can have proposed this entry.
       throw in.damaged(String.valueOf(refused.getMessage()), refused);
     }
   }

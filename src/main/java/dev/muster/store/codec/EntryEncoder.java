@@ -3,16 +3,16 @@ package dev.muster.store.codec;
 import dev.muster.store.core.Command;
 
 /**
- * Makes one entry of commands that are added one by one, each encoded once, so that a batcher knows
- * after each how large the entry has become. Not for use by several threads; good for many entries.
+ * Builds an entry incrementally, so that a batcher knows its size after each command without
+ * encoding anything twice. Reusable, but not thread-safe.
  */
 public final class EntryEncoder {
   private static final int CAPACITY = 16 << 10;
 
-  /** What stands before the commands, at most, with a short name of the proposer. */
+  /** The initial buffer size for the header, which is enough unless the proposer's name is long. */
   private static final int HEAD_BYTES = 128;
 
-  /** An unusually large entry does not keep its buffer for ever. */
+  /** A larger buffer is released once its entry is finished. */
   private static final int CAPACITY_KEPT_MAX = 4 << 20;
 
   private final String writer;
@@ -27,7 +27,7 @@ public final class EntryEncoder {
     this.writer = writer;
   }
 
-  /** Encodes one more command. One that cannot be encoded leaves nothing behind. */
+  /** Appends a command. If encoding fails, the encoder is left unchanged. */
   public void add(Command command) {
     int before = commands.size();
     try {
@@ -39,17 +39,16 @@ public final class EntryEncoder {
     }
   }
 
-  /** What the commands added so far take. */
+  /** Returns the encoded size of the commands added so far. */
   public int bytes() {
     return commands.size();
   }
 
-  /** How many commands were added. */
   public int count() {
     return count;
   }
 
-  /** The whole entry, as {@link EntryCodec#decode} reads it; the encoder is empty then. */
+  /** Returns the encoded entry and resets the encoder. */
   public byte[] finish(long timeMillis, String proposer, long incarnation, long sequence) {
     Output head = new Output(HEAD_BYTES);
     head.octet(EntryCodec.FORMAT);

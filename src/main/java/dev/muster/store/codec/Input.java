@@ -5,12 +5,12 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what {@link Output} wrote, from a part of an array. Each value has one form only, and
- * nothing is allocated that the bytes at hand cannot fill. Whatever is wrong ends in an {@link
- * UnreadableException}. Not for use by several threads.
+ * Reads what {@link Output} wrote from a range of an array. Accepts only canonical encodings, and
+ * never allocates more than the remaining bytes can fill. Invalid input throws {@link
+ * UnreadableException}. Not thread-safe.
  */
 final class Input {
-  /** Stands for {@link Bytes#NONE} where a length is expected. */
+  /** The length that encodes {@link Bytes#NONE}. */
   static final long NO_BYTES = -1;
 
   private final String source;
@@ -24,8 +24,10 @@ final class Input {
   private Bytes lastBytes = Bytes.EMPTY;
 
   /**
-   * @param source what is read, as the subject of a sentence: "entry 4711"
-   * @param writer the version that wrote it; empty as long as it is unknown
+   * Creates a reader.
+   *
+   * @param source names the input in error messages, such as "entry 4711"
+   * @param writer the version that wrote the input, or empty if it is not known yet
    */
   Input(String source, String writer, byte[] buffer, int offset, int length) {
     this.source = source;
@@ -96,7 +98,7 @@ final class Input {
     return value;
   }
 
-  /** How many things follow, each of which takes a byte at least. */
+  /** Reads an element count. Each element takes at least one byte, which bounds the count. */
   int count() {
     long count = varint();
     if (count < 0 || count > remaining()) {
@@ -135,7 +137,7 @@ final class Input {
     return value;
   }
 
-  /** Says that nothing may follow. */
+  /** Fails if any bytes remain. */
   void end() {
     if (position != limit) {
       throw damaged(remaining() + " unexpected trailing bytes");
@@ -148,7 +150,7 @@ final class Input {
     }
   }
 
-  /** The number of something is not in its table. */
+  /** Returns the error for a type number that this version does not know. */
   UnreadableException unknown(String kind, long number) {
     String holds = source + " contains " + kind + " number " + Long.toUnsignedString(number);
     return new UnreadableException(

@@ -7,12 +7,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The wire of a sealed interface: a number, then what the number's row says. A number is for ever.
- * Where a type has several rows, the last one is written and the others are still read.
+ * Encodes a sealed interface as a type number followed by that type's fields. The numbers are
+ * permanent. If a type has several rows, all can be read and the last one is written.
  */
 final class OneOf<T> implements Wire<T> {
 
-  /** One type and its number, which is positive and no other's. */
+  /** A type with its encoding and its unique, positive number. */
   record Row<T>(int number, Class<T> type, Wire<T> wire) {
     void write(Output out, Object value) {
       out.varint(number);
@@ -58,18 +58,17 @@ final class OneOf<T> implements Wire<T> {
     return sealed.cast(row.wire().read(in));
   }
 
-  /** The types that have a row. */
   Set<Class<?>> types() {
     return Set.copyOf(byType.keySet());
   }
 
-  /** Whether a number is only read. */
+  /** Returns whether a number is still read but no longer written. */
   boolean isOld(int number) {
     Row<?> row = byNumber[number];
     return row != null && byType.get(row.type()) != row;
   }
 
-  /** The numbers in use and their types. */
+  /** Returns the type of each number. */
   Map<Integer, Class<?>> numbers() {
     Map<Integer, Class<?>> numbers = new HashMap<>();
     for (Row<?> row : byNumber) {

@@ -2,9 +2,8 @@ package dev.muster.store.codec;
 
 import java.util.Arrays;
 
-/** A buffer that grows as it is written to. Not for use by several threads. */
+/** A growable output buffer. Not thread-safe. */
 final class Output {
-  /** What a varint of 64 bits takes at most. */
   private static final int VARINT_BYTES_MAX = 10;
 
   private byte[] buffer;
@@ -18,7 +17,7 @@ final class Output {
     return size;
   }
 
-  /** The buffer itself, written up to {@link #size()}. */
+  /** Returns the backing array, which is valid up to {@link #size()}. */
   byte[] buffer() {
     return buffer;
   }
@@ -31,7 +30,6 @@ final class Output {
     size = 0;
   }
 
-  /** Takes back what was written after the first {@code length} bytes. */
   void truncate(int length) {
     size = length;
   }
@@ -41,7 +39,7 @@ final class Output {
     buffer[size++] = (byte) value;
   }
 
-  /** Without sign, seven bits in a byte, the lowest first (LEB128). */
+  /** Writes an unsigned LEB128 number: seven bits per byte, lowest first. */
   void varint(long value) {
     reserve(VARINT_BYTES_MAX);
     long rest = value;
@@ -52,12 +50,12 @@ final class Output {
     buffer[size++] = (byte) rest;
   }
 
-  /** With sign, so that numbers near zero are short. */
+  /** Writes a signed number in zigzag encoding, which keeps numbers near zero short. */
   void zigzag(long value) {
     varint((value << 1) ^ (value >> 63));
   }
 
-  /** Eight bytes, the highest first: for numbers that are random. */
+  /** Writes eight big-endian bytes, which suits random numbers. */
   void fixed(long value) {
     reserve(Long.BYTES);
     for (int shift = 56; shift >= 0; shift -= 8) {
@@ -70,7 +68,7 @@ final class Output {
     raw(value, value.length);
   }
 
-  /** Bytes without their length in front. */
+  /** Writes bytes without a length prefix. */
   void raw(byte[] value, int length) {
     reserve(length);
     System.arraycopy(value, 0, buffer, size, length);

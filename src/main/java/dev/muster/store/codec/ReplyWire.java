@@ -16,13 +16,13 @@ import dev.muster.store.core.Refusal;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.Stat;
 
-/** The answers that a snapshot keeps for proposers that may ask again. */
+/** The encoding of the replies that a snapshot retains for proposers that may retry. */
 final class ReplyWire {
   private ReplyWire() {}
 
   static final Wire<Refusal> REFUSAL = enumeration("refusal", Refusal.values(), Refusal::number);
 
-  /** What follows an outcome's path: a stat, a sum, both in this order, or neither. */
+  /** The flags after a result's path. They announce a stat, a sum, or both in that order. */
   private static final int WITH_STAT = 1;
 
   private static final int WITH_SUM = 2;
@@ -41,7 +41,7 @@ final class ReplyWire {
                   Reply.Done::new,
                   LONG.from(Reply.Done::revision),
                   list(OUTCOME).from(Reply.Done::outcomes))),
-          row( // only read: it did not say of which revision it was
+          row( // Legacy row without the revision. It is only read.
               2,
               Reply.Refused.class,
               record(

@@ -11,9 +11,9 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
- * A whole state as bytes: magic, then {@link BlockOutput blocks}. The first block says the format's
- * number and the version that wrote the snapshot, in every format to come; the others hold the
- * state. The same state is the same bytes, but for the writer's version. Any thread may use it.
+ * Encodes a whole state as magic bytes followed by {@link BlockOutput blocks}. In every format, the
+ * first block holds the format number and the writer's version. The others hold the state. Equal
+ * states have equal encodings, apart from the version. Thread-safe.
  */
 public final class SnapshotCodec {
   private static final int FORMAT = 2;
@@ -22,7 +22,7 @@ public final class SnapshotCodec {
 
   private SnapshotCodec() {}
 
-  /** Writes in blocks of some 64 KiB, and neither flushes nor closes. */
+  /** Writes a snapshot in blocks of about 64 KiB. Does not flush or close the stream. */
   public static void write(State state, OutputStream out) throws IOException {
     write(state, out, Version.CURRENT);
   }
@@ -39,10 +39,9 @@ public final class SnapshotCodec {
   }
 
   /**
-   * Reads the snapshot that is all that is left of the stream. Does not close it.
+   * Reads a snapshot that extends to the end of the stream. Does not close the stream.
    *
-   * @throws UnreadableException if it is damaged, cut off or was written by a newer version
-   * @throws IOException if the stream fails
+   * @throws UnreadableException if the snapshot is corrupt, truncated or from a newer version
    */
   public static State read(InputStream in) throws IOException {
     State state = readEmbedded(in);
@@ -73,10 +72,7 @@ public final class SnapshotCodec {
     }
   }
 
-  /**
-   * SHA-256 over the state's content: equal on nodes of different product versions if, and only if,
-   * their states are equal.
-   */
+  /** Returns the SHA-256 of the state. It does not depend on the node's product version. */
   public static byte[] digest(State state) {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");

@@ -16,12 +16,12 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
-/** Reads what {@link SnapshotWriter} wrote, and finds again what follows from the tree. */
+/** Reads what {@link SnapshotWriter} wrote, and rebuilds the data derived from the tree. */
 final class SnapshotReader {
-  /** Far above the depth of any path, far below what the stack can hold. */
+  /** Deeper than any valid path, but shallow enough to prevent a stack overflow. */
   private static final int DEPTH_MAX = 1_024;
 
-  /** Counts are believed only as far as this; more is allocated as it arrives. */
+  /** Limits preallocation, so that a corrupt count cannot fill the heap. */
   private static final int CAPACITY_MAX = 1_024;
 
   private final BlockInput blocks;
@@ -108,7 +108,7 @@ final class SnapshotReader {
     return Node.assemble(leaf.data(), shared, leaf.stat(), children.toMap());
   }
 
-  /** Where the next item starts: an item never crosses the end of a block. */
+  /** Returns the input at the next item. An item never crosses a block boundary. */
   private Input item() throws IOException {
     if (in.remaining() == 0) {
       in = blocks.next(writer);

@@ -28,17 +28,17 @@ import org.pcollections.TreePSet;
 import org.pcollections.TreePVector;
 
 /**
- * What a snapshot holds, item by item: a {@link #HEAD}, a count and as many {@link #SESSION}s, a
- * count and as many {@link #PROPOSER}s, both in the order of their keys, then a {@link #LEAF} for
- * each node of the tree, parents first and children in the order of their names.
+ * The items of a snapshot, in order: a {@link #HEAD}, a count and the {@link #SESSION}s, a count
+ * and the {@link #PROPOSER}s, and a {@link #LEAF} for each tree node. Sessions and proposers are
+ * sorted by key. Nodes are in pre-order, with siblings sorted by name.
  *
- * <p>What follows from the tree is not written: the sums over subtrees, the perishable paths, what
- * the sessions own. So a snapshot is smaller, cannot contradict itself.
+ * <p>Subtree totals, expirable paths and the sessions' ephemeral paths are derived from the tree
+ * when reading. This keeps a snapshot small, and it cannot contradict itself.
  */
 final class SnapshotWire {
   private SnapshotWire() {}
 
-  /** All of a state but its large parts. */
+  /** A state without its tree, sessions and proposers. */
   record Head(long applied, long revision, long timeMillis, long chain, Settings settings) {
     static Head of(State state) {
       return new Head(
@@ -46,10 +46,9 @@ final class SnapshotWire {
     }
   }
 
-  /** A proposer and its name. */
   record Named(String name, Proposer proposer) {}
 
-  /** One node, without its children, which follow. */
+  /** A node without its children, which follow it in the snapshot. */
   record Leaf(
       String name, Bytes data, PSortedMap<String, String> attributes, Stat stat, int children) {
     static Leaf of(String name, Node node) {
@@ -72,7 +71,7 @@ final class SnapshotWire {
           FIXED.from(Head::chain),
           SETTINGS.from(Head::settings));
 
-  /** In format 1: sessions were not held by connections. */
+  /** A session in format 1, which has no holder. */
   static final Wire<Session> SESSION_1 =
       record(
           (id, ttlMillis, owner, secret, openedMillis) ->
@@ -83,7 +82,7 @@ final class SnapshotWire {
           BYTES.from(Session::secret),
           LONG.from(Session::openedMillis));
 
-  /** Without what the session owns: that is found in the tree. */
+  /** A session without its ephemeral paths, which are derived from the tree. */
   static final Wire<Session> SESSION =
       Wire.of(
           (out, session) -> {
@@ -116,7 +115,7 @@ final class SnapshotWire {
           STAT.from(Leaf::stat),
           INT.from(Leaf::children));
 
-  /** By what stays the same when constants are sorted anew. */
+  /** Sorts by the permanent numbers, so that reordering the enum does not change the encoding. */
   private static List<Feature> featuresByNumber(Settings settings) {
     List<Feature> features = new ArrayList<>(settings.features());
     features.sort(Comparator.comparingInt(Feature::number));

@@ -8,13 +8,13 @@ import java.io.IOException;
 import java.util.Map;
 
 /**
- * Writes a state's items (see {@link SnapshotWire}) as blocks of whole items. Where a block ends
- * depends on the items alone, so that the same state makes the same blocks.
+ * Writes a state's {@link SnapshotWire items} in blocks of whole items. Block boundaries depend
+ * only on the items, so equal states produce equal blocks.
  */
 final class SnapshotWriter {
   private static final int BLOCK_BYTES = 64 << 10;
 
-  /** Takes blocks, in order. The array is only lent. */
+  /** Receives the blocks in order. The array is reused after the call returns. */
   interface Blocks {
     void accept(byte[] content, int length) throws IOException;
   }

@@ -14,8 +14,8 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * Entries that arrive in the order of their keys, on their way into a persistent map: built in one
- * pass ({@link TreePMap#fromSortedMap}) instead of by one search and path copy for each.
+ * Builds a persistent map from entries that arrive in key order. {@link TreePMap#fromSortedMap}
+ * needs one pass, instead of a search and a path copy per entry.
  */
 final class SortedRun<K extends Comparable<K>, V> {
   private final List<Map.Entry<K, V>> entries;
@@ -29,7 +29,9 @@ final class SortedRun<K extends Comparable<K>, V> {
     return new SortedRun<>(capacity);
   }
 
-  /** Whether the key comes after all before; nothing is added otherwise. */
+  /**
+   * Adds an entry. Returns false, and adds nothing, unless the key is greater than the last one.
+   */
   boolean add(K key, V value) {
     if (last != null && last.compareTo(key) >= 0) {
       return false;
@@ -45,8 +47,8 @@ final class SortedRun<K extends Comparable<K>, V> {
     return TreePMap.fromSortedMap(new View<>(entries));
   }
 
-  /** Just enough of a sorted map to be iterated. */
-  @SuppressWarnings("JdkObsolete") // what fromSortedMap takes
+  /** A sorted map that supports only iteration. */
+  @SuppressWarnings("JdkObsolete") // fromSortedMap requires a SortedMap.
   private static final class View<K, V> extends AbstractMap<K, V> implements SortedMap<K, V> {
     private final List<Entry<K, V>> entries;
 

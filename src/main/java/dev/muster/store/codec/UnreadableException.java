@@ -3,9 +3,8 @@ package dev.muster.store.codec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes that are no entry or snapshot that this version can read: damaged, or written by a newer
- * version. The message says which, and what to do. A node that meets one must stop, for it cannot
- * know what the others do.
+ * An entry or snapshot is corrupt or was written by a newer version. The message says which, and
+ * what to do. The node must stop, because it cannot apply what the other members apply.
  */
 public final class UnreadableException extends RuntimeException {
   private static final long serialVersionUID = 1L;

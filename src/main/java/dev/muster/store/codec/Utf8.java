@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * UTF-8 that keeps every Java text exactly. The platform's own turns an unpaired surrogate into a
- * question mark: two keys of a map could become one, and a node that applies what it proposed would
- * differ from one that applies what it read. Here such a surrogate takes three bytes, as in WTF-8
- * (simonsapin.github.io/wtf-8). Each text has one form; all others are refused.
+ * UTF-8 that preserves every Java string. The JDK replaces an unpaired surrogate with a question
+ * mark, which could merge two map keys, and make the proposer's state differ from that of the nodes
+ * that decode its entry. Here it takes three bytes, as in WTF-8 (simonsapin.github.io/wtf-8).
+ * Non-canonical encodings are rejected.
  */
 final class Utf8 {
   private Utf8() {}
@@ -21,7 +21,7 @@ final class Utf8 {
         if (c < 0x800) {
           length += 1;
         } else if (isPair(text, i)) {
-          length += 2; // four bytes for two chars
+          length += 2; // A pair of chars takes four bytes.
           i++;
         } else {
           length += 2;
@@ -31,7 +31,7 @@ final class Utf8 {
     return length;
   }
 
-  /** Writes what {@link #length} counted. */
+  /** Writes {@link #length} bytes at the offset. */
   static void encode(String text, byte[] to, int offset) {
     int chars = text.length();
     int at = offset;
@@ -56,7 +56,7 @@ final class Utf8 {
     }
   }
 
-  /** The text, or nothing if the bytes are none. */
+  /** Decodes a string, or returns null if the bytes are invalid. */
   static @Nullable String decode(byte[] from, int offset, int length) {
     int end = offset + length;
     int at = offset;
@@ -64,7 +64,7 @@ final class Utf8 {
       at++;
     }
     return at == end
-        ? new String(from, offset, length, StandardCharsets.ISO_8859_1) // ASCII: a plain copy
+        ? new String(from, offset, length, StandardCharsets.ISO_8859_1) // ASCII needs only a copy.
         : decodeWide(from, offset, end);
   }
 
@@ -101,7 +101,9 @@ final class Utf8 {
         && Character.isLowSurrogate(text.charAt(i + 1));
   }
 
-  /** Two surrogates of three bytes each, where the pair has a form of four. */
+  /**
+   * Returns whether this completes a surrogate pair, whose canonical form has four bytes, not six.
+   */
   private static boolean pairsUp(StringBuilder text, int point) {
     return point >= Character.MIN_LOW_SURROGATE
         && point <= Character.MAX_LOW_SURROGATE

@@ -10,27 +10,27 @@ import java.util.function.ToIntFunction;
 import org.pcollections.PSortedMap;
 
 /**
- * How values of a type are written and read: declared once for both directions. Every wire takes a
- * byte at least, which is what bounds a count that is read.
+ * The binary encoding of a type, declared once for both directions. Every value takes at least one
+ * byte, so a reader can check a count against the remaining input.
  */
 interface Wire<T> {
   void write(Output out, T value);
 
   /**
-   * Reads what {@link #write} wrote.
+   * Reads a value.
    *
-   * @throws UnreadableException if there is no such value
+   * @throws UnreadableException if the input is invalid
    */
   T read(Input in);
 
-  // ---- values
+  // Scalars
 
-  /** For numbers that are small, negative or not. */
+  /** A variable-length number, short if it is near zero. */
   Wire<Long> LONG = of(Output::zigzag, Input::zigzag);
 
   Wire<Integer> INT = of((out, value) -> out.zigzag(value), Input::zigzagInt);
 
-  /** For numbers that use all their bits, such as random ids. */
+  /** An eight-byte number, for values such as random ids. */
   Wire<Long> FIXED = of(Output::fixed, Input::fixed);
 
   Wire<Boolean> BOOL = of((out, value) -> out.octet(value ? 1 : 0), Input::bool);
@@ -48,7 +48,7 @@ interface Wire<T> {
           },
           Input::bytes);
 
-  /** One of an enum's constants by its number, which is for ever. */
+  /** Encodes an enum constant by its permanent number. */
   static <E extends Enum<E>> Wire<E> enumeration(
       String kind, E[] constants, ToIntFunction<E> number) {
     return of(
@@ -64,7 +64,7 @@ interface Wire<T> {
         });
   }
 
-  // ---- several values
+  // Collections
 
   static <T> Wire<List<T>> list(Wire<T> element) {
     return of(
@@ -90,7 +90,7 @@ interface Wire<T> {
         });
   }
 
-  /** In the order of the keys, each once: the same map is the same bytes. */
+  /** Encodes a map in key order, so that equal maps have equal encodings. */
   static <K extends Comparable<K>, V> Wire<PSortedMap<K, V>> sortedMap(Wire<K> key, Wire<V> value) {
     PSortedMap<K, V> empty = SortedRun.<K, V>start(0).toMap();
     return of(
@@ -106,7 +106,7 @@ interface Wire<T> {
         in -> {
           int count = in.count();
           if (count == 0) {
-            return empty; // most maps are: millions of nodes share one
+            return empty; // Millions of nodes share this instance.
           }
           SortedRun<K, V> run = SortedRun.start(count);
           for (int i = 0; i < count; i++) {
@@ -118,11 +118,11 @@ interface Wire<T> {
         });
   }
 
-  // ---- one of several types
+  // Sealed interfaces
 
-  /** A table of numbered rows, one for each type of a sealed interface. */
+  /** Encodes a sealed interface, with a numbered row for each type. */
   @SafeVarargs
-  @SuppressWarnings("varargs") // the array is only read
+  @SuppressWarnings("varargs") // The array is only read.
   static <T> OneOf<T> oneOf(String kind, Class<T> sealed, OneOf.Row<? extends T>... rows) {
     return new OneOf<>(kind, sealed, List.of(rows));
   }
@@ -131,12 +131,12 @@ interface Wire<T> {
     return new OneOf.Row<>(number, type, wire);
   }
 
-  /** A record without fields; only good inside a {@link #oneOf}, for it takes no byte. */
+  /** Encodes a record without fields. It takes no bytes, so use it only inside {@link #oneOf}. */
   static <R> Wire<R> constant(R value) {
     return of((out, same) -> {}, in -> value);
   }
 
-  // ---- records: their fields, in order
+  // Records, as their fields in order
 
   static <R, A> Wire<R> record(Function<A, R> make, Field<R, A> a) {
     return of(a::write, in -> make.apply(a.read(in)));
@@ -192,12 +192,11 @@ interface Wire<T> {
         in -> make.apply(a.read(in), b.read(in), c.read(in), d.read(in), e.read(in)));
   }
 
-  /** This wire as a field of a record. */
+  /** Returns a record field that has this encoding. */
   default <R> Field<R, T> from(Function<R, T> getter) {
     return new Field<>(this, getter);
   }
 
-  /** A wire, and where its value is in the record. */
   record Field<R, A>(Wire<A> wire, Function<R, A> getter) {
     void write(Output out, R value) {
       wire.write(out, getter.apply(value));
@@ -220,7 +219,7 @@ interface Wire<T> {
     R apply(A a, B b, C c, D d, E e);
   }
 
-  // ---- the two directions of a wire
+  // Custom encodings
 
   static <T> Wire<T> of(Writer<T> writer, Reader<T> reader) {
     return new Wire<>() {

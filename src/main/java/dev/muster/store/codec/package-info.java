@@ -1,7 +1,7 @@
 /**
- * How the log and its snapshots are written down. Every number in the tables of {@code
- * CommandWire}, {@code ReplyWire} and {@code CoreWire} is for ever: a changed meaning gets a new
- * number, a dropped one keeps its row.
+ * The encoding of log entries and snapshots. The numbers in {@code CommandWire}, {@code ReplyWire}
+ * and {@code CoreWire} are permanent: a changed meaning gets a new number, and a retired number
+ * keeps its row.
  */
 @NullMarked
 package dev.muster.store.codec;

@@ -5,11 +5,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may do what with a node of the users' own tree, as clients of ZooKeeper say it. It is for the
- * node alone, not for those below. Its text stands in the node's attribute {@link #ATTRIBUTE}; a
- * node without it is open to everybody.
+ * A ZooKeeper access control list. It applies to one node and is not inherited. It is stored as
+ * text in the node's {@link #ATTRIBUTE} attribute, and a node without one is open to everyone.
  *
- * @param rules what none of them gives is denied
+ * @param rules the grants; anything else is denied
  * @see <a
  *     href="https://zookeeper.apache.org/doc/r3.9.3/zookeeperProgrammers.html#sc_ZooKeeperAccessControl">ZooKeeper
  *     access control using ACLs</a>
@@ -27,39 +26,39 @@ public record Acl(List<Rule> rules) {
   private static final Who ANYONE = new Who("world", "anyone");
   public static final Acl OPEN = new Acl(List.of(new Rule(ALL, ANYONE)));
 
-  /** Everybody may read, nobody more. */
+  /** Read-only for everyone. */
   public static final Acl READABLE = new Acl(List.of(new Rule(READ, ANYONE)));
 
   private static final String IP = "ip";
 
-  /** Somebody, as a scheme knows it. */
+  /** An identity within an authentication scheme. */
   public record Who(String scheme, String id) {}
 
   /**
-   * What somebody may do.
+   * Grants permissions to a principal.
    *
-   * @param permissions a sum of {@link #READ} and the like
+   * @param permissions a bit mask of {@link #READ} and the other flags
    */
   public record Rule(int permissions, Who who) {}
 
   private record Parsed(String text, Acl acl) {}
 
-  /** Thousands of guards of one transaction may ask for the same one. */
+  /** Caches the last parse, because thousands of guards in a transaction may check the same ACL. */
   private static volatile @Nullable Parsed last;
 
   public Acl {
     rules = List.copyOf(rules);
   }
 
-  /** What a node says; absent if it says nothing. */
+  /** Returns the node's ACL, or {@link #OPEN} if it has none. */
   public static Acl of(Node node) {
     String text = node.attributes().get(ATTRIBUTE);
     return text == null ? OPEN : parse(text);
   }
 
   /**
-   * Reads what {@link #toString} wrote. What it cannot read gives nothing to anybody: the text may
-   * have been set as any other attribute.
+   * Parses the format of {@link #toString}. Malformed lines grant nothing; they can occur because
+   * the attribute can be set like any other.
    */
   static Acl parse(String text) {
     Parsed before = last;
@@ -93,7 +92,7 @@ public record Acl(List<Rule> rules) {
     return true;
   }
 
-  /** Whether somebody who is known by all of these may do one of the things. */
+  /** Returns whether any of the principals has at least one of the permissions. */
   public boolean permits(int permissions, List<Who> knownAs) {
     for (Rule rule : rules) {
       if ((rule.permissions & permissions) != 0
@@ -110,7 +109,7 @@ public record Acl(List<Rule> rules) {
         && (rule.scheme.equals(IP) ? contains(rule.id, who.id) : rule.id.equals(who.id));
   }
 
-  /** Whether the text is a range of IP addresses, as {@code 10.0.0.0/8}, or a single one. */
+  /** Returns whether the text is an IP address or a CIDR range such as {@code 10.0.0.0/8}. */
   public static boolean isRange(String text) {
     byte @Nullable [] network = network(text);
     return network != null && bits(text, network) >= 0;
@@ -121,7 +120,7 @@ public record Acl(List<Rule> rules) {
     return IpAddress.parse(slash < 0 ? range : range.substring(0, slash));
   }
 
-  /** How many bits of the network count; -1 if the range says something impossible. */
+  /** Returns the range's prefix length, or -1 if it is invalid. */
   private static int bits(String range, byte[] network) {
     int slash = range.indexOf('/');
     int bits = slash < 0 ? network.length * 8 : IpAddress.prefix(range.substring(slash + 1));
@@ -147,7 +146,7 @@ public record Acl(List<Rule> rules) {
     return true;
   }
 
-  /** The text for the attribute: a line for each rule, {@code <permissions> <scheme>:<id>}. */
+  /** Returns the stored form: one line per rule, {@code <permissions> <scheme>:<id>}. */
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder();

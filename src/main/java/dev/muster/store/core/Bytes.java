@@ -3,11 +3,11 @@ package dev.muster.store.core;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** An immutable run of bytes. */
+/** An immutable byte string. */
 public final class Bytes {
   public static final Bytes EMPTY = new Bytes(new byte[0]);
 
-  /** No bytes at all, for those who tell that from {@link #EMPTY}; all others find it empty. */
+  /** Absent data. It behaves as empty, but is not equal to {@link #EMPTY}. */
   public static final Bytes NONE = new Bytes(new byte[0]);
 
   private final byte[] array;
@@ -16,7 +16,7 @@ public final class Bytes {
     this.array = array;
   }
 
-  /** Wraps without copying: the caller gives the array away and never touches it again. */
+  /** Wraps an array without copying it. The caller must not modify it afterwards. */
   public static Bytes wrap(byte[] array) {
     return array.length == 0 ? EMPTY : new Bytes(array);
   }
@@ -38,8 +38,7 @@ public final class Bytes {
   }
 
   /**
-   * The bytes themselves, not a copy, so that large contents are sent without one. Must not be
-   * modified.
+   * Returns the backing array, so that large contents are sent without a copy. Do not modify it.
    */
   public byte[] array() {
     return array;

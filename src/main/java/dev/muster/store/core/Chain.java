@@ -5,12 +5,13 @@ import java.util.Map;
 import java.util.zip.CRC32C;
 
 /**
- * The hash that a state chains over what it applied. It covers entries (who proposed which) and
- * their effects (replies, events with stats and contents), so that nodes that decide differently
- * about the same entry end with different hashes, too. What texts of refusals say is left out:
- * versions may word them differently. Not cryptographic: it finds faults, not attackers. The mixing
- * step is the finalizer of SplitMix64 (Steele, Lea, Flood: Fast Splittable Pseudorandom Number
- * Generators).
+ * The running hash of everything that a state has applied. It covers entries and their effects
+ * (replies, and events with stats and contents), so nodes that apply the same entry differently end
+ * with different hashes. Rejection messages are excluded, because versions may word them
+ * differently.
+ *
+ * <p>The hash detects faults and is not cryptographic. The mixing step is the finalizer of
+ * SplitMix64 (Steele, Lea, Flood: Fast Splittable Pseudorandom Number Generators).
  */
 final class Chain {
   private Chain() {}
@@ -49,7 +50,9 @@ final class Chain {
     return hash;
   }
 
-  /** What no event tells; a transaction's changes are events, but for the data budget. */
+  /**
+   * Hashes the effects that produce no event: changes to sessions, features and the data budget.
+   */
   private static long command(long chain, Command command) {
     if (command instanceof Command.OpenSession open) {
       long hash = mix(mix(chain, open.id()), open.ttlMillis());

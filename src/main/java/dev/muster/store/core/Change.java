@@ -11,29 +11,29 @@ public sealed interface Change {
 
   Path path();
 
-  /** Makes the change, or answers why it is refused; the draft is dropped then. */
+  /** Applies the change and returns null, or returns a rejection, which discards the draft. */
   Reply.@Nullable Refused applyTo(Draft draft);
 
-  /** The data that the change brings, for the limits. */
+  /** Returns the data that the change writes, for limit checks. */
   default @Nullable Bytes data() {
     return null;
   }
 
-  /** The attributes that the change brings, for the limits. */
+  /** Returns the attributes that the change writes, for limit checks. */
   default @Nullable SortedMap<String, String> attributes() {
     return null;
   }
 
-  /** The kind of the nodes that the change creates, for the limits. */
+  /** Returns the lifetime of the nodes that the change creates, for limit checks. */
   default @Nullable Life life() {
     return null;
   }
 
   /**
-   * Creates a node under a parent that exists.
+   * Creates a node under an existing parent.
    *
-   * @param sequential whether the name gets a suffix of ten digits or more: the parent's count of
-   *     children ever created
+   * @param sequential whether to append the number of children ever created under the parent,
+   *     padded to ten digits
    */
   record Create(
       Path path, Bytes data, PSortedMap<String, String> attributes, Life life, boolean sequential)
@@ -43,7 +43,7 @@ public sealed interface Change {
       return new Create(path, data, TreePMap.empty(), Life.persistent(), false);
     }
 
-    /** The same with one more attribute. */
+    /** Returns a copy with one more attribute. */
     public Create with(String attribute, String value) {
       return new Create(path, data, attributes.plus(attribute, value), life, sequential);
     }
@@ -54,10 +54,7 @@ public sealed interface Change {
     }
   }
 
-  /**
-   * Creates whatever is missing of this path and its ancestors, without data; what is there stays
-   * as it is.
-   */
+  /** Creates the node and its ancestors, without data, if they do not exist. */
   record Ensure(Path path, Life life) implements Change {
     public Ensure {
       if (life.isEphemeral()) {
@@ -71,10 +68,7 @@ public sealed interface Change {
     }
   }
 
-  /**
-   * Sets data and attributes of a node, or creates it as a persistent one under a parent that
-   * exists.
-   */
+  /** Sets a node's data and attributes, or creates a persistent node under an existing parent. */
   record Put(Path path, Bytes data, PSortedMap<String, String> attributes) implements Change {
     @Override
     public Reply.@Nullable Refused applyTo(Draft draft) {
@@ -84,7 +78,7 @@ public sealed interface Change {
     }
   }
 
-  /** Sets the data of a node that exists; its attributes stay. */
+  /** Sets the data of an existing node, and keeps its attributes. */
   record SetData(Path path, Bytes data) implements Change {
     @Override
     public Reply.@Nullable Refused applyTo(Draft draft) {
@@ -92,7 +86,7 @@ public sealed interface Change {
     }
   }
 
-  /** Sets the attributes of a node that exists; its data stays. */
+  /** Sets the attributes of an existing node, and keeps its data. */
   record SetAttributes(Path path, PSortedMap<String, String> attributes) implements Change {
     @Override
     public Reply.@Nullable Refused applyTo(Draft draft) {
@@ -101,9 +95,9 @@ public sealed interface Change {
   }
 
   /**
-   * Adds to the whole number that a node's data is, as decimal text; or creates it as a persistent
-   * node with this number, under a parent that exists. Refused where the data is no such number of
-   * 64 bits, or would not be one. To add 0 to a number changes nothing.
+   * Adds to the decimal integer in a node's data, or creates a persistent node with that value
+   * under an existing parent. Rejected if the data or the sum is not a 64-bit integer. Adding 0 to
+   * an existing node changes nothing.
    */
   record Add(Path path, long delta) implements Change {
     @Override
@@ -121,7 +115,7 @@ public sealed interface Change {
   }
 
   /**
-   * Deletes a node and all below it. A transaction deletes at most {@link
+   * Deletes a node and its descendants. A transaction may delete at most {@link
    * Limits#SUBTREE_DELETE_NODES_MAX} nodes this way.
    */
   record DeleteSubtree(Path path) implements Change {
@@ -131,10 +125,7 @@ public sealed interface Change {
     }
   }
 
-  /**
-   * Says who may do what with a node that exists: see {@link Acl}. Its data and attributes count as
-   * unmodified.
-   */
+  /** Sets the {@link Acl} of an existing node, without changing its modified revision. */
   record Protect(Path path, Acl acl) implements Change {
     @Override
     public Reply.@Nullable Refused applyTo(Draft draft) {
@@ -142,9 +133,9 @@ public sealed interface Change {
     }
   }
 
-  /** Changes nothing, and is refused if the guard does not hold at this point. */
+  /** Checks a guard at this point in the transaction, and changes nothing. */
   record Require(Guard guard) implements Change {
-    /** What the guard names; the root if it names none. */
+    /** Returns the guard's path, or the root if it has none. */
     @Override
     public Path path() {
       Path path = guard.path();
@@ -157,12 +148,8 @@ public sealed interface Change {
     }
   }
 
-  /**
-   * Sets how much the tree may weigh before creations and growth are refused. Deletions always
-   * pass.
-   */
+  /** Sets the tree size above which writes that add data are rejected. Deletions always succeed. */
   record SetDataBudget(long bytes) implements Change {
-    /** It holds for the whole tree. */
     @Override
     public Path path() {
       return Path.ROOT;
@@ -175,7 +162,6 @@ public sealed interface Change {
     }
   }
 
-  /** Attributes in the form that changes carry. */
   static PSortedMap<String, String> attributes(Map<String, String> map) {
     return TreePMap.from(map);
   }

@@ -3,18 +3,20 @@ package dev.muster.store.core;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What can be asked of the cluster. This list is all there is; each command applies itself. */
+/**
+ * An operation in the replicated log. Each command applies itself to a {@link Draft}.
+ *
+ * <p>The record names appear in metrics.
+ */
 public sealed interface Command {
 
   /**
-   * Works on the draft, or refuses; after a refusal the draft is dropped. No exception: one is a
-   * bug and halts the node.
+   * Applies the command. A rejection discards the draft. Must not throw: an exception is a bug and
+   * halts the node.
    */
   Reply applyTo(Draft draft);
 
-  /**
-   * All of the changes, in this order, if every guard holds; else none. Without changes: a check.
-   */
+  /** Applies the changes atomically and in order if every guard holds. It may have no changes. */
   record Transact(List<Guard> guards, List<Change> changes) implements Command {
     public Transact {
       guards = List.copyOf(guards);
@@ -31,7 +33,7 @@ public sealed interface Command {
       if (refused != null) {
         return refused;
       }
-      // Names the change that exceeded the budget, unless a later one makes up for it.
+      // Blames the change that exceeded the budget, unless a later change frees enough.
       Reply.@Nullable Refused overBudget = null;
       for (int i = 0; i < changes.size(); i++) {
         refused = changes.get(i).applyTo(draft);
@@ -64,7 +66,7 @@ public sealed interface Command {
   /**
    * Opens a session.
    *
-   * @param id random and positive, chosen by the node that proposes; taken ids are refused
+   * @param id a random positive number chosen by the proposer; rejected if it is in use
    */
   record OpenSession(long id, long ttlMillis, String owner, Bytes secret) implements Command {
     @Override
@@ -73,7 +75,7 @@ public sealed interface Command {
       return refused == null ? draft.done() : refused;
     }
 
-    /** Never shows the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
       return "OpenSession[" + Long.toHexString(id) + ", " + ttlMillis + " ms, " + owner + "]";
@@ -81,8 +83,8 @@ public sealed interface Command {
   }
 
   /**
-   * Another connection speaks for a session from now on; what the one before still sends is refused
-   * where it is guarded by {@link Guard.SessionHeld}.
+   * Transfers a session to another connection. Later commands from the previous connection are
+   * rejected if they carry a {@link Guard.SessionHeld}.
    */
   record HoldSession(long id, long holder) implements Command {
     @Override
@@ -92,7 +94,7 @@ public sealed interface Command {
     }
   }
 
-  /** Another time to live for a session, as its client wishes for when it comes back. */
+  /** Changes a session's TTL, which a client may request when it reconnects. */
   record SetTimeToLive(long id, long ttlMillis) implements Command {
     @Override
     public Reply applyTo(Draft draft) {
@@ -102,9 +104,8 @@ public sealed interface Command {
   }
 
   /**
-   * Ends sessions and deletes what they own, if every guard holds. Those that have ended already
-   * are passed over. The guards fence off a leader that has been replaced: what it decided about
-   * silent sessions must not happen later.
+   * Closes sessions and deletes their ephemeral nodes if every guard holds. Unknown sessions are
+   * skipped. The guards fence a deposed leader, whose expiry decisions must not take effect later.
    */
   record CloseSessions(List<Guard> guards, List<Long> ids) implements Command {
     public CloseSessions {
@@ -123,10 +124,7 @@ public sealed interface Command {
     }
   }
 
-  /**
-   * Switches a behaviour on for all nodes at one position of the log; sent once every node supports
-   * it.
-   */
+  /** Enables a feature on all nodes at one log position. Sent once every member supports it. */
   record EnableFeature(Feature feature) implements Command {
     @Override
     public Reply applyTo(Draft draft) {
@@ -135,9 +133,7 @@ public sealed interface Command {
     }
   }
 
-  /**
-   * Sets the data budget whatever it is now. As {@link Change.SetDataBudget} it goes with guards.
-   */
+  /** Sets the data budget unconditionally. {@link Change.SetDataBudget} can have guards. */
   record SetDataBudget(long bytes) implements Command {
     @Override
     public Reply applyTo(Draft draft) {

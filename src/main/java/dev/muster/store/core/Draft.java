@@ -12,9 +12,12 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * One command's work on top of a state: sealed into the next state, or dropped as if it had never
- * been. The methods are the rules of the tree; each answers a refusal or makes its change. Not for
- * use by several threads.
+ * The working copy of a state for one command, which either becomes the next state or is discarded.
+ * Its methods implement the rules of the tree: each applies a change and returns null, or returns a
+ * rejection. Not thread-safe.
+ *
+ * <p>Snapshots and their digests contain the rejection messages, so rewording one needs a {@link
+ * Feature}.
  */
 public final class Draft {
   private final State base;
@@ -26,7 +29,7 @@ public final class Draft {
   private final List<Event> events = new ArrayList<>();
   private final List<Path> outcomes = new ArrayList<>();
 
-  /** What additions came to, by the index of their outcome. */
+  /** The results of additions, by the index of the change. */
   private final SortedMap<Integer, Long> sums = new TreeMap<>();
 
   private long deletedNodes;
@@ -56,7 +59,7 @@ public final class Draft {
     return settings;
   }
 
-  // ---- the tree
+  // Tree nodes
 
   Reply.@Nullable Refused create(Change.Create create) {
     if (create.path().isRoot()) {
@@ -115,14 +118,14 @@ public final class Draft {
         if (refused != null) {
           return refused;
         }
-        outcomes.remove(outcomes.size() - 1); // the whole Ensure has one outcome
+        outcomes.remove(outcomes.size() - 1); // An Ensure has one result, however many nodes it creates.
       }
     }
     outcomes.add(path);
     return null;
   }
 
-  /** Sets data, attributes or both; what is absent stays. */
+  /** Sets the data, the attributes or both. A null argument keeps the current value. */
   Reply.@Nullable Refused set(
       Path path, @Nullable Bytes data, @Nullable PSortedMap<String, String> attributes) {
     Node node = find(path);
@@ -185,12 +188,12 @@ public final class Draft {
     return Bytes.utf8(Long.toString(number));
   }
 
-  /** Absent if the data is none. */
+  /** Parses a canonical decimal integer, or returns null. */
   private static @Nullable Long number(Bytes data) {
     String text = data.utf8();
     try {
       long number = Long.parseLong(text);
-      // Java's versions differ in which characters are digits; in how they write them they do not.
+      // Java versions accept different digit characters, but all format a number the same way.
       return Long.toString(number).equals(text) ? number : null;
     } catch (NumberFormatException none) {
       return null;
@@ -228,7 +231,7 @@ public final class Draft {
       return Reply.Refused.of(
           Refusal.NOT_EMPTY, path + " has " + node.children().size() + " children");
     }
-    return deleteAll(path); // as many as a transaction has changes
+    return deleteAll(path); // The limit on changes per transaction bounds these.
   }
 
   Reply.@Nullable Refused deleteSubtree(Path path) {
@@ -262,7 +265,7 @@ public final class Draft {
     return null;
   }
 
-  /** Children first, so that a watcher never sees a node whose parent is gone. */
+  /** Removes children first, so that a watcher never sees a node whose parent is gone. */
   private void remove(Path path, Node node) {
     for (Map.Entry<String, Node> child : node.children().entrySet()) {
       remove(path.trustedChild(child.getKey()), child.getValue());
@@ -312,7 +315,6 @@ public final class Draft {
         : overBudget(after);
   }
 
-  /** Snapshots and their digests contain this text, so it cannot change without a feature. */
   private Reply.Refused overBudget(long bytes) {
     return Reply.Refused.of(
         Refusal.DATA_BUDGET,
@@ -324,7 +326,7 @@ public final class Draft {
         bytes);
   }
 
-  // ---- sessions
+  // Sessions
 
   Reply.@Nullable Refused openSession(Command.OpenSession open) {
     if (sessions.containsKey(open.id())) {
@@ -389,7 +391,7 @@ public final class Draft {
     return null;
   }
 
-  // ---- the cluster
+  // Cluster settings
 
   void enable(Feature feature) {
     if (!settings.has(feature)) {
@@ -404,7 +406,6 @@ public final class Draft {
     outcomes.add(Path.ROOT);
   }
 
-  // ---- the end
 
   Reply.Done done() {
     List<Reply.Outcome> described = new ArrayList<>(outcomes.size());

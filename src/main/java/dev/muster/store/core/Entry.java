@@ -3,13 +3,13 @@ package dev.muster.store.core;
 import java.util.List;
 
 /**
- * What stands at one position of the log: commands of one node, batched.
+ * A log entry: a batch of commands from one node.
  *
- * @param timeMillis the proposer's clock; the state keeps it from going back
- * @param proposer the name of the node that proposes
- * @param incarnation which run of that node: higher after each restart
- * @param sequence counts the run's entries from 1, so that one proposed twice is applied once
- * @param commands may be empty: a barrier
+ * @param timeMillis the proposer's clock; the state's time never moves backwards
+ * @param proposer the name of the proposing node
+ * @param incarnation increases each time the proposer restarts
+ * @param sequence numbers the incarnation's entries from 1, so that duplicates are applied once
+ * @param commands empty for a read barrier
  */
 public record Entry(
     long timeMillis, String proposer, long incarnation, long sequence, List<Command> commands) {

@@ -1,13 +1,12 @@
 package dev.muster.store.core;
 
 /**
- * A change of one node. All events of a command share one revision.
+ * A change to one node. All events of a command have the same revision.
  *
- * @param node the node right after the change; for a deletion, right before it
+ * @param node the node right after the change or, for a deletion, right before it
  */
 public record Event(long revision, Type type, Path path, Node node) {
 
-  /** What happened. */
   public enum Type {
     CREATED(1),
     DATA_CHANGED(2),

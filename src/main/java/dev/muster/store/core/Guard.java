@@ -4,18 +4,20 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** What must be true for a command to happen at all; looked at before its first change. */
+/** A condition of a command, which is checked before the command's first change. */
 public sealed interface Guard {
 
-  /** Answers why the guard does not hold; nothing if it does. */
+  /**
+   * Returns null if the guard holds, or else the rejection. Snapshots and their digests contain the
+   * message, so rewording it needs a {@link Feature}.
+   */
   Reply.@Nullable Refused check(Draft draft);
 
-  /** The path that the guard names, for the limits. */
+  /** Returns the guarded path, if there is exactly one. */
   default @Nullable Path path() {
     return null;
   }
 
-  /** The node is there. */
   record Exists(Path path) implements Guard {
     @Override
     public Reply.@Nullable Refused check(Draft draft) {
@@ -23,7 +25,6 @@ public sealed interface Guard {
     }
   }
 
-  /** The node is not there. */
   record Absent(Path path) implements Guard {
     @Override
     public Reply.@Nullable Refused check(Draft draft) {
@@ -34,7 +35,7 @@ public sealed interface Guard {
     }
   }
 
-  /** The node's data has this version. */
+  /** Requires the node's data to have this version. */
   record Version(Path path, int version) implements Guard {
     @Override
     public Reply.@Nullable Refused check(Draft draft) {
@@ -42,7 +43,7 @@ public sealed interface Guard {
     }
   }
 
-  /** The node's attributes have this version, whatever became of its data. */
+  /** Requires the node's attributes to have this version, regardless of its data. */
   record AttributesVersion(Path path, int version) implements Guard {
     @Override
     public Reply.@Nullable Refused check(Draft draft) {
@@ -56,7 +57,7 @@ public sealed interface Guard {
     }
   }
 
-  /** The node's data and attributes were last set by this revision. */
+  /** Requires that this revision last set the node's data or attributes. */
   record Modified(Path path, long revision) implements Guard {
     @Override
     public Reply.@Nullable Refused check(Draft draft) {
@@ -70,7 +71,7 @@ public sealed interface Guard {
     }
   }
 
-  /** The node is the very one that this revision created: a fencing token. */
+  /** Requires that this revision created the node, which makes the revision a fencing token. */
   record Created(Path path, long revision) implements Guard {
     @Override
     public Reply.@Nullable Refused check(Draft draft) {
@@ -85,8 +86,8 @@ public sealed interface Guard {
   }
 
   /**
-   * Nothing at or under the path has changed after this revision; of an absent node, nothing under
-   * its nearest ancestor.
+   * Requires that the subtree has not changed after this revision. If the node does not exist, the
+   * subtree of its nearest ancestor is checked.
    */
   record Unchanged(Path path, long sinceRevision) implements Guard {
     @Override
@@ -101,7 +102,7 @@ public sealed interface Guard {
     }
   }
 
-  /** What is at and under these paths weighs less than this, all together. */
+  /** Requires the total size of the subtrees to be less than {@code bytes}. */
   record Lighter(List<Path> paths, long bytes) implements Guard {
     public Lighter {
       paths = List.copyOf(paths);
@@ -123,7 +124,7 @@ public sealed interface Guard {
     }
   }
 
-  /** There are fewer nodes than this at and under the path. */
+  /** Requires the subtree, including its root, to have fewer than {@code nodes} nodes. */
   record Fewer(Path path, long nodes) implements Guard {
     @Override
     public Reply.@Nullable Refused check(Draft draft) {
@@ -138,7 +139,6 @@ public sealed interface Guard {
     }
   }
 
-  /** The session lives. */
   record SessionAlive(long session) implements Guard {
     @Override
     public Reply.@Nullable Refused check(Draft draft) {
@@ -146,7 +146,7 @@ public sealed interface Guard {
     }
   }
 
-  /** The session lives, and this connection speaks for it: see {@link Session#holder}. */
+  /** Requires the session to exist and to have this {@link Session#holder}. */
   record SessionHeld(long session, long holder) implements Guard {
     @Override
     public Reply.@Nullable Refused check(Draft draft) {
@@ -163,9 +163,9 @@ public sealed interface Guard {
   }
 
   /**
-   * The node is there, and its {@link Acl} lets somebody do one of the things.
+   * Requires the node to exist and its {@link Acl} to grant at least one of the permissions.
    *
-   * @param knownAs all that they are known as
+   * @param knownAs all of the caller's identities
    */
   record Permitted(Path path, int permissions, List<Acl.Who> knownAs) implements Guard {
     public Permitted {
@@ -184,7 +184,7 @@ public sealed interface Guard {
     }
   }
 
-  /** Answers the first guard that does not hold, with its index; nothing if all do. */
+  /** Returns the rejection of the first failing guard with its index, or null if all hold. */
   static Reply.@Nullable Refused firstRefusal(List<Guard> guards, Draft draft) {
     for (int i = 0; i < guards.size(); i++) {
       Reply.@Nullable Refused refused = guards.get(i).check(draft);
@@ -195,7 +195,7 @@ public sealed interface Guard {
     return null;
   }
 
-  /** The node is there, and has what is expected of it. */
+  /** Checks that the node exists and that a field of its stat has the expected value. */
   private static Reply.@Nullable Refused compare(
       Draft draft, Path path, ToLongFunction<Stat> of, long expected, Refusal why, String what) {
     Node node = draft.find(path);
@@ -212,7 +212,6 @@ public sealed interface Guard {
     return Reply.Refused.of(Refusal.NO_NODE, path + " does not exist");
   }
 
-  /** How a session that is not there is refused, everywhere alike. */
   static Reply.Refused noSession(long session) {
     return Reply.Refused.of(
         Refusal.NO_SESSION,

@@ -1,6 +1,6 @@
 package dev.muster.store.core;
 
-/** A text that is no {@link Path}; the message says what is wrong with it. */
+/** A string is not a valid {@link Path}. The message says why. */
 public final class InvalidPathException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 

@@ -2,18 +2,18 @@ package dev.muster.store.core;
 
 import org.jspecify.annotations.Nullable;
 
-/** Addresses in numbers, without Java's own class for them, which would look up names. */
+/** Parses IP address literals. {@code InetAddress} is avoided because it may do DNS lookups. */
 final class IpAddress {
   private static final int V6_GROUPS = 8;
 
   private IpAddress() {}
 
-  /** The 4 or 16 bytes of an address; absent if the text is none. */
+  /** Returns the address's 4 or 16 bytes, or null if it is malformed. */
   static byte @Nullable [] parse(String text) {
     return text.indexOf(':') < 0 ? v4(text) : v6(text);
   }
 
-  /** The number behind the slash of a range; -1 if the text is none. */
+  /** Parses a CIDR prefix length, or returns -1 if it is malformed. */
   static int prefix(String text) {
     return number(text, 10, 3, 128);
   }
@@ -59,7 +59,7 @@ final class IpAddress {
     return true;
   }
 
-  /** What the digits say; -1 if there are none, others, too many, or they say too much. */
+  /** Parses a number, or returns -1 if it is malformed, too long or above the maximum. */
   private static int number(String text, int radix, int digitsMax, int max) {
     int value = 0;
     for (int i = 0; i < text.length(); i++) {

@@ -1,6 +1,6 @@
 package dev.muster.store.core;
 
-/** How long a node of the tree lives. */
+/** Determines when a tree node is deleted automatically. */
 public sealed interface Life {
   static Life persistent() {
     return new Persistent();
@@ -10,22 +10,19 @@ public sealed interface Life {
     return new Container();
   }
 
-  /** Until it is deleted. */
+  /** The node exists until a client deletes it. */
   record Persistent() implements Life {}
 
-  /**
-   * Until its last child is gone; then the leader deletes it, a while later. It stays as long as it
-   * never had a child.
-   */
+  /** The leader deletes the node some time after its last child is deleted. */
   record Container() implements Life {}
 
-  /** Until nothing has changed on it, or among its children, for this long, and it has no child. */
+  /** The leader deletes the node once it has no children and has been unchanged for the TTL. */
   record Ttl(long ttlMillis) implements Life {}
 
-  /** As long as the session that owns it. It cannot have children. */
+  /** The node is deleted when its session ends. It cannot have children. */
   record Ephemeral(long session) implements Life {}
 
-  /** Whether the leader may have to delete the node one day. */
+  /** Returns whether the leader must check the node for expiry. */
   default boolean isPerishable() {
     return this instanceof Container || this instanceof Ttl;
   }

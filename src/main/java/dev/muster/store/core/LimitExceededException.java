@@ -1,9 +1,6 @@
 package dev.muster.store.core;
 
-/**
- * A value that passes one of the {@link Limits}. Thrown before anything entered the log: nothing
- * happened.
- */
+/** A value exceeds one of the {@link Limits}. Thrown before anything is written to the log. */
 public final class LimitExceededException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 
@@ -28,7 +25,7 @@ public final class LimitExceededException extends IllegalArgumentException {
     this.max = max;
   }
 
-  /** The limit's stable name, such as {@code node.data}. */
+  /** Returns the limit's stable name, such as {@code node.data}. */
   public String limit() {
     return limit;
   }

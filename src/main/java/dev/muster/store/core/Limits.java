@@ -5,9 +5,9 @@ import java.util.Map;
 import org.pcollections.TreePMap;
 
 /**
- * Every limit of the tree, in one place. {@link #check} is called before a command enters the log,
- * so that the log never holds what a node cannot take; what only the state can know (the data
- * budget, the number of sessions) is refused by the state.
+ * The limits of the tree. {@link #check} runs before a command enters the log, so the log never
+ * holds a command that a node cannot handle. The state machine enforces the limits that depend on
+ * the state, such as the data budget and the number of sessions.
  */
 public final class Limits {
   public static final int PATH_BYTES_MAX = 4_096;
@@ -16,18 +16,15 @@ public final class Limits {
   public static final int NODE_ATTRIBUTES_MAX = 64;
   public static final int NODE_ATTRIBUTES_BYTES_MAX = 8 << 10;
 
-  /** Some programs that know ZooKeeper delete as much at once as its requests hold. */
+  /** Some ZooKeeper clients delete as many nodes in one transaction as fit in a request. */
   public static final int TRANSACTION_CHANGES_MAX = 32_768;
 
   public static final int TRANSACTION_GUARDS_MAX = 256;
 
-  /**
-   * So many changes are proposed at once where the proposer may choose: others have their turn in
-   * between.
-   */
+  /** The transaction size for bulk work that can be split, so that other writes can interleave. */
   public static final int BATCH_CHANGES_MAX = 128;
 
-  /** The largest data of two nodes, an item and its release, with their paths and attributes. */
+  /** Fits two nodes of maximum size, an item and its release, with their paths and attributes. */
   public static final int TRANSACTION_BYTES_MAX = (2 << 20) + (64 << 10);
 
   public static final long SESSION_TTL_MILLIS_MIN = 2_000;
@@ -43,43 +40,33 @@ public final class Limits {
   /** ZooKeeper's longest TTL, rounded up to whole days. */
   public static final long NODE_TTL_MILLIS_MAX = 12_726L * 24 * 60 * 60 * 1_000;
 
-  /**
-   * More nodes than a transaction may delete are deleted in parts, so that no single revision
-   * stalls the cluster.
-   */
+  /** Larger subtrees must be deleted in parts, so that no single revision stalls the cluster. */
   public static final int SUBTREE_DELETE_NODES_MAX = 10_000;
 
-  /**
-   * What a node of the tree costs beside its name, data and attributes: a round figure for its stat
-   * and map entries.
-   */
+  /** The approximate memory of a node's stat and map entries, which counts toward its size. */
   public static final int NODE_OVERHEAD_BYTES = 256;
 
   public static final long DATA_BUDGET_BYTES_DEFAULT = 1L << 30;
   public static final long DATA_BUDGET_BYTES_MIN = 1L << 20;
   public static final long DATA_BUDGET_BYTES_MAX = 1L << 40;
 
-  /**
-   * Entries of one proposer that may be under way at once; the state keeps the answers of as many.
-   */
+  /** The entries that one proposer may have in flight. The state retains the replies to as many. */
   public static final int ENTRIES_IN_FLIGHT_MAX = 2;
 
-  /** Names of nodes that the state remembers as proposers. A cluster has up to seven members. */
+  /** The proposers that the state tracks. A cluster has up to seven members. */
   public static final int PROPOSERS_MAX = 64;
 
   public static final int ENTRY_COMMANDS_MAX = 2_048;
   public static final int ENTRY_BYTES_MAX = 1 << 20;
 
-  /** An entry may pass {@link #ENTRY_BYTES_MAX} by one command, which has its own limit. */
-  public static final int ENTRY_BYTES_HARD_MAX =
-      ENTRY_BYTES_MAX + TRANSACTION_BYTES_MAX + (1 << 16);
+  
 
   private Limits() {}
 
   /**
-   * Refuses a command that passes a limit.
+   * Checks a command against the limits.
    *
-   * @throws LimitExceededException naming the limit, its bound and the value
+   * @throws LimitExceededException with the limit's name, its bounds and the value
    */
   public static void check(Command command) {
     if (command instanceof Command.Transact transact) {
@@ -142,7 +129,7 @@ public final class Limits {
     atMost("transaction.bytes", bytes, TRANSACTION_BYTES_MAX, "bytes");
   }
 
-  /** What a guard takes in the log, roughly. */
+  /** Returns a guard's approximate size in the log. */
   private static long bytes(Guard guard) {
     Path path = guard.path();
     long bytes = path == null ? 0 : utf8Length(path.toString());
@@ -168,14 +155,14 @@ public final class Limits {
     return bytes;
   }
 
-  /** Refuses a value above its bound. */
+  /** Throws if the value is above the maximum. */
   public static void atMost(String limit, long value, long max, String unit) {
     if (value > max) {
       throw new LimitExceededException(limit, value, 0, max, unit);
     }
   }
 
-  /** Refuses a value outside its bounds, both included. */
+  /** Throws if the value is outside the inclusive bounds. */
   public static void between(String limit, long value, long min, long max, String unit) {
     if (value < min || value > max) {
       throw new LimitExceededException(limit, value, min, max, unit);

@@ -6,13 +6,12 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * A node of the tree with all below it. Immutable, so that the same reference means that nothing at
- * or under the node has changed; compare with {@code ==}, {@code equals} walks the subtree.
+ * A tree node with its descendants. Nodes are immutable, so the same reference means an unchanged
+ * subtree. Compare with {@code ==}, because {@code equals} walks the subtree.
  *
- * @param children direct children by name, sorted
- * @param subtreeNodes how many nodes there are at and under this one
- * @param subtreeBytes what they weigh: {@link #ownBytes} summed up, and the names of all below
- * @param subtreeDataBytes how long their data is in all
+ * @param subtreeNodes the number of nodes in the subtree, including this one
+ * @param subtreeBytes the subtree's size: the sum of {@link #ownBytes} and the descendants' names
+ * @param subtreeDataBytes the total length of the subtree's data
  */
 public record Node(
     Bytes data,
@@ -30,7 +29,7 @@ public record Node(
         data, attributes, stat, TreePMap.empty(), 1, ownBytes(data, attributes), data.length());
   }
 
-  /** Puts a node together again from what a snapshot holds; the sums are made anew. */
+  /** Rebuilds a node from a snapshot, and recomputes its subtree totals. */
   public static Node assemble(
       Bytes data,
       PSortedMap<String, String> attributes,
@@ -47,12 +46,12 @@ public record Node(
     return new Node(data, attributes, stat, children, nodes, bytes, dataBytes);
   }
 
-  /** What a node, with all below it, adds to the weight of its parent. */
+  /** Returns how much a subtree adds to its parent's size. */
   static long weightAsChild(String name, @Nullable Node node) {
     return node == null ? 0 : node.subtreeBytes + name.length();
   }
 
-  /** What the node weighs against the data budget, without its name, which its parent holds. */
+  /** Returns a node's size for the data budget. Its name counts toward its parent. */
   static long ownBytes(Bytes data, Map<String, String> attributes) {
     long bytes = data.length();
     bytes += Limits.NODE_OVERHEAD_BYTES;
@@ -79,7 +78,8 @@ public record Node(
   }
 
   /**
-   * With one child created ({@code before} absent), replaced, or deleted ({@code after} absent).
+   * Returns a copy with a child created ({@code before} is null), deleted ({@code after} is null)
+   * or replaced.
    */
   Node withChild(
       String name, @Nullable Node before, @Nullable Node after, long revision, long timeMillis) {

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The name of a node: {@code /} or segments that each follow a slash. A segment is not empty, not
- * {@code .} or {@code ..}, and holds no control character, no unpaired surrogate and no
- * noncharacter: what every client, log and terminal can show. The bounds are {@link
- * Limits#PATH_BYTES_MAX} in UTF-8 and {@link Limits#PATH_DEPTH_MAX} segments.
+ * The path of a node: {@code /}, or segments that each follow a slash. A segment cannot be empty,
+ * {@code .} or {@code ..}. It cannot contain control characters, unpaired surrogates or
+ * noncharacters, so every client, log and terminal can display it. A path has at most {@link
+ * Limits#PATH_BYTES_MAX} UTF-8 bytes and {@link Limits#PATH_DEPTH_MAX} segments.
  */
 public final class Path implements Comparable<Path> {
   public static final Path ROOT = new Path("/", List.of());
 
-  /** See {@link #beginning}. */
+  /** The empty {@link #beginning} under the root. */
   private static final Path NAMELESS = new Path("//", List.of(""));
 
   private final String text;
@@ -25,24 +25,24 @@ public final class Path implements Comparable<Path> {
   }
 
   /**
-   * Reads a path.
+   * Parses and validates a path.
    *
    * @throws InvalidPathException if the text is malformed
    * @throws LimitExceededException if it is too long or too deep
    */
   public static Path of(String text) {
-    checkLength(text); // first, so that the work is bounded
+    checkLength(text); // Checked first, to bound the work below.
     Path path = trusted(text);
     path.segments.forEach(Path::checkSegment);
     return checkDepth(path);
   }
 
   /**
-   * Reads a path that was checked before it was proposed and now comes from the log or a snapshot.
-   * Neither today's bounds nor today's rules for characters are applied, so that tightening one
-   * never makes an old entry unreadable.
+   * Parses a path from the log or a snapshot, which was validated before it was proposed. The
+   * current limits and character rules are not applied, so tightening them never makes an old entry
+   * unreadable.
    *
-   * @throws InvalidPathException if the text is not made of segments that each follow a slash
+   * @throws InvalidPathException if the text does not consist of segments that each follow a slash
    */
   public static Path trusted(String text) {
     if (text.equals("/")) {
@@ -62,13 +62,13 @@ public final class Path implements Comparable<Path> {
         end = text.length();
       }
       String segment = text.substring(start, end);
-      segments.add(end == text.length() ? segment : checkNotEmpty(segment)); // see beginning
+      segments.add(end == text.length() ? segment : checkNotEmpty(segment)); // Only the last segment may be empty, as a sequential prefix.
       start = end + 1;
     }
     return new Path(text, List.copyOf(segments));
   }
 
-  /** The path of a node under this one; {@code name} is a single segment. */
+  /** Returns the path of a child, and validates its name. */
   public Path child(String name) {
     Path child = append(checkSegment(name));
     checkLength(child.text);
@@ -76,14 +76,14 @@ public final class Path implements Comparable<Path> {
   }
 
   /**
-   * What a sequential node is created by: its name is this one with a number behind it. So it may
-   * be empty, or one that no node can have.
+   * Returns the path from which a sequential child is created. The name is not validated and may be
+   * empty, because a number will be appended to it.
    */
   public Path beginning(String name) {
     return isRoot() && name.isEmpty() ? NAMELESS : append(name);
   }
 
-  /** The same of a name that is in the tree, or of one made of it; see {@link #trusted}. */
+  /** Returns the path of a child whose name comes from the tree, without validating it. */
   public Path trustedChild(String name) {
     return append(name);
   }
@@ -94,7 +94,7 @@ public final class Path implements Comparable<Path> {
     return new Path(isRoot() ? "/" + segment : text + "/" + segment, List.of(longer));
   }
 
-  /** Several segments below this path, as in {@code resolve("a/b")}. */
+  /** Returns the path of a descendant, as in {@code resolve("a/b")}. */
   public Path resolve(String relative) {
     return of(isRoot() ? "/" + relative : text + "/" + relative);
   }
@@ -109,10 +109,9 @@ public final class Path implements Comparable<Path> {
   }
 
   /**
-   * Checks a single segment.
+   * Validates and returns a single segment.
    *
-   * @return the segment
-   * @throws InvalidPathException saying what is wrong
+   * @throws InvalidPathException if it is invalid
    */
   public static String checkSegment(String segment) {
     checkNotEmpty(segment);
@@ -166,17 +165,17 @@ public final class Path implements Comparable<Path> {
     return segments;
   }
 
-  /** The last segment; of the root, the empty text. */
+  /** Returns the last segment, or an empty string for the root. */
   public String name() {
     return isRoot() ? "" : segments.get(segments.size() - 1);
   }
 
-  /** The path one level up; of the root, the root. */
+  /** Returns the parent's path. The root is its own parent. */
   public Path parent() {
     return depth() <= 1 ? ROOT : ancestor(depth() - 1);
   }
 
-  /** The path of the first {@code depth} segments. */
+  /** Returns the path of the first {@code depth} segments. */
   public Path ancestor(int depth) {
     if (depth == depth()) {
       return this;
@@ -191,14 +190,13 @@ public final class Path implements Comparable<Path> {
     return new Path(text.substring(0, length), segments.subList(0, depth));
   }
 
-  /** Whether this is {@code prefix} or a path below it. */
   public boolean isAtOrUnder(Path prefix) {
     return prefix.isRoot()
         || (text.startsWith(prefix.text)
             && (text.length() == prefix.text.length() || text.charAt(prefix.text.length()) == '/'));
   }
 
-  /** By text, in UTF-16 code units: one order on every platform. */
+  /** Compares UTF-16 code units, so the order is the same on every platform. */
   @Override
   public int compareTo(Path other) {
     return text.compareTo(other.text);

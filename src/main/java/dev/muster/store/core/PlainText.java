@@ -4,13 +4,13 @@ import java.util.Locale;
 import java.util.OptionalInt;
 
 /**
- * Text that every log, terminal and encoding can show: no control characters, no half of a
- * surrogate pair, which UTF-8 has no bytes for.
+ * Checks that text is safe to log, display and encode as UTF-8: it must not contain control
+ * characters or unpaired surrogates.
  */
 public final class PlainText {
   private PlainText() {}
 
-  /** The index of the first character that is not allowed; empty if all are. */
+  /** Returns the index of the first invalid character, if any. */
   public static OptionalInt firstFault(String text) {
     for (int i = 0; i < text.length(); ) {
       int point = text.codePointAt(i);
@@ -23,7 +23,7 @@ public final class PlainText {
     return OptionalInt.empty();
   }
 
-  /** For people: which character it is, and where. */
+  /** Returns an error message that gives the invalid character and its position. */
   public static String describe(String text, int fault) {
     String hex = Integer.toHexString(0x10000 + text.charAt(fault)).substring(1);
     return "character U+"

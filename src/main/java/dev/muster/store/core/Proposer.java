@@ -8,11 +8,11 @@ import org.pcollections.PVector;
 import org.pcollections.TreePVector;
 
 /**
- * What the state remembers of a node that proposes, so that each of its entries is applied once.
+ * The deduplication state of a proposing node, which ensures that each entry is applied once.
  *
- * @param sequence of the last entry applied
- * @param answers to the newest entries, oldest first, at most {@link Limits#ENTRIES_IN_FLIGHT_MAX}:
- *     a node that learns of its entry by a snapshot finds the answers here
+ * @param sequence the sequence number of the last applied entry
+ * @param answers the replies to the last {@link Limits#ENTRIES_IN_FLIGHT_MAX} entries, oldest
+ *     first, for a proposer that catches up from a snapshot instead of applying its own entries
  */
 public record Proposer(long incarnation, long sequence, PVector<Answers> answers) {
 
@@ -23,15 +23,14 @@ public record Proposer(long incarnation, long sequence, PVector<Answers> answers
     }
   }
 
-  /** What became of an entry as a whole. */
+  /** The result of deduplicating an entry. Only {@code APPLIED} entries have an effect. */
   public enum Verdict {
-    /** Applied now. */
     APPLIED(1),
-    /** Applied before; nothing was done. */
+    /** The entry was already applied. */
     REPEATED(2),
-    /** An entry before it is missing; nothing was done. The proposer sends again, in order. */
+    /** An earlier entry is missing. The proposer must resend its entries in order. */
     OUT_OF_ORDER(3),
-    /** From a run of the node that a newer one has replaced; nothing was done. */
+    /** The entry is from an earlier incarnation of the proposer. */
     STALE(4);
 
     private final int number;
@@ -71,11 +70,12 @@ public record Proposer(long incarnation, long sequence, PVector<Answers> answers
   }
 
   /**
-   * With one proposer's newest, and without the one of the others that was started first (by its
-   * incarnation, which is a time or more) if there are too many: names that are given up must not
-   * fill the state. Should one that was dropped still run, its next entry is {@link
-   * Verdict#OUT_OF_ORDER}, and it goes on under a new incarnation. An entry of it that was applied
-   * could be applied again only if it were still under way after so many other nodes had started.
+   * Stores a proposer's new state. Above the limit, evicts the other proposer with the lowest
+   * incarnation (derived from its start time), so that retired node names do not accumulate.
+   *
+   * <p>If an evicted proposer is still running, its next entry is {@link Verdict#OUT_OF_ORDER} and
+   * it continues under a new incarnation. One of its entries could be applied twice only if it
+   * stayed in flight while that many other nodes started.
    */
   static PSortedMap<String, Proposer> remember(
       PSortedMap<String, Proposer> all, String name, Proposer newest) {
@@ -94,7 +94,7 @@ public record Proposer(long incarnation, long sequence, PVector<Answers> answers
     return remembered;
   }
 
-  /** The answers to an entry, if they are still kept. */
+  /** Returns the replies to an entry, or null if they are no longer retained. */
   public @Nullable List<Reply> answersTo(long wantedSequence) {
     for (Answers kept : answers) {
       if (kept.sequence() == wantedSequence) {

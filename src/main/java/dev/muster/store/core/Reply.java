@@ -3,15 +3,14 @@ package dev.muster.store.core;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What became of a command. */
+/** The result of a command. */
 public sealed interface Reply {
 
   /**
-   * Done, all of it.
+   * The whole command was applied.
    *
-   * @param revision the state's revision after the command; the command's own unless it changed
-   *     nothing
-   * @param outcomes one for each change of a transaction, in its order; empty for other commands
+   * @param revision the store revision after the command, which is new unless nothing changed
+   * @param outcomes one result per change of a transaction, in order; empty for other commands
    */
   record Done(long revision, List<Outcome> outcomes) implements Reply {
     public Done {
@@ -20,14 +19,12 @@ public sealed interface Reply {
   }
 
   /**
-   * Refused; nothing has changed.
+   * The command was rejected and changed nothing.
    *
-   * @param index which guard or change of a transaction it was, guards counted first; 0 for other
-   *     commands
-   * @param detail for people: what was wrong and what would be right
-   * @param actual the version or revision that was found instead of the one demanded, or the number
-   *     that cannot be added to; -1 where that says nothing
-   * @param revision of the state that refused it: whoever knows the refusal knows of all until then
+   * @param index the position of the failed guard or change, counting guards first; otherwise 0
+   * @param detail a human-readable explanation
+   * @param actual the version, revision, size or number that was found, or -1 if none applies
+   * @param revision the revision of the state that rejected the command
    */
   record Refused(Refusal why, int index, String detail, long actual, long revision)
       implements Reply {
@@ -49,11 +46,11 @@ public sealed interface Reply {
   }
 
   /**
-   * What one change did.
+   * The result of one change.
    *
-   * @param path the node's path, with the suffix that a sequential node was given
-   * @param stat the node's stat right after the transaction; absent once it is deleted
-   * @param sum the number that {@link Change.Add} came to; absent for all other changes
+   * @param path the node's path, including any sequential suffix
+   * @param stat the node's stat after the transaction, or null if the node was deleted
+   * @param sum the new value after a {@link Change.Add}, or null for other changes
    */
   record Outcome(Path path, @Nullable Stat stat, @Nullable Long sum) {}
 }

@@ -4,14 +4,14 @@ import org.pcollections.PSortedSet;
 import org.pcollections.TreePSet;
 
 /**
- * Somebody's presence. It owns ephemeral nodes and lives as long as it is heard of within its time
- * to live; who was heard when is not in the state, for heartbeats never enter the log.
+ * A client's lease, which owns ephemeral nodes and expires after its TTL without a heartbeat.
+ * Heartbeats never enter the log, so the state does not hold their times.
  *
- * @param id random, positive, never chosen by the client
- * @param owner a description for people
- * @param secret proves that a caller may keep the session alive or end it
- * @param holder which connection speaks for the session, where it is bound to one; a number that
- *     whoever took it over last has chosen, 0 for the one that opened it
+ * @param id a random positive number, never chosen by the client
+ * @param owner a human-readable description
+ * @param secret authorizes a caller to renew or close the session
+ * @param holder identifies the connection that the session is bound to: 0 for the one that opened
+ *     it, otherwise a number chosen by the one that last took it over
  */
 public record Session(
     long id,
@@ -35,22 +35,19 @@ public record Session(
     return owningAll(ephemerals.minus(path));
   }
 
-  /** With other nodes that it owns; for whoever puts a state together from what is stored. */
   public Session owningAll(PSortedSet<Path> paths) {
     return new Session(id, ttlMillis, owner, secret, openedMillis, holder, paths);
   }
 
-  /** With another connection that speaks for it. */
   public Session heldBy(long newHolder) {
     return new Session(id, ttlMillis, owner, secret, openedMillis, newHolder, ephemerals);
   }
 
-  /** With another time to live. */
   Session livingFor(long newTtlMillis) {
     return new Session(id, newTtlMillis, owner, secret, openedMillis, holder, ephemerals);
   }
 
-  /** Never shows the secret. */
+  /** Omits the secret. */
   @Override
   public String toString() {
     return "Session["

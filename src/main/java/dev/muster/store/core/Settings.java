@@ -3,7 +3,7 @@ package dev.muster.store.core;
 import org.pcollections.PSortedSet;
 import org.pcollections.TreePSet;
 
-/** What is agreed for the whole cluster and steers how commands are decided. */
+/** The replicated, cluster-wide settings that affect how commands are applied. */
 public record Settings(PSortedSet<Feature> features, long dataBudgetBytes) {
   static final Settings DEFAULT = new Settings(TreePSet.empty(), Limits.DATA_BUDGET_BYTES_DEFAULT);
 

@@ -1,19 +1,16 @@
 package dev.muster.store.core;
 
 /**
- * What is known of a node beside its content. Holds all that ZooKeeper's {@code Stat} needs.
- * Counters are {@code int} and wrap, as there.
+ * A node's metadata, a superset of ZooKeeper's {@code Stat}. As in ZooKeeper, the counters are
+ * {@code int}s and wrap around.
  *
- * @param createdRevision the revision that created the node: a fencing token, never used twice
- * @param modifiedRevision the newest revision that set its data or attributes
- * @param childrenRevision the newest revision that created or deleted a direct child, or created
- *     the node
- * @param subtreeRevision the newest revision of any change at or under the node, deletions
- *     included; never goes back
- * @param version how often the data was set since creation
- * @param attributesVersion how often the attributes, or the access control list, were set since
- *     creation
- * @param childrenCreated how many direct children were ever created: the next sequential name
+ * @param createdRevision the revision that created the node, which can serve as a fencing token
+ * @param modifiedRevision the last revision that set the data or attributes
+ * @param childrenRevision the last revision that created the node, or created or deleted a child
+ * @param subtreeRevision the last revision that changed the subtree, including deletions
+ * @param version the number of times that the data was set since creation
+ * @param attributesVersion the number of times that the attributes or ACL were set since creation
+ * @param childrenCreated the number of children ever created, which is the next sequential suffix
  */
 public record Stat(
     long createdRevision,
@@ -58,7 +55,7 @@ public record Stat(
     return modified(revision, timeMillis, version, attributesVersion + 1);
   }
 
-  /** An access control list is neither data nor, to its users, an attribute. */
+  /** Counts an ACL change, which leaves the modified revision alone, as in ZooKeeper. */
   Stat aclSet(long revision) {
     return touched(revision, attributesVersion + 1);
   }

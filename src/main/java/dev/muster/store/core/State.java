@@ -6,14 +6,14 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * The whole cluster at one moment. Immutable: holding a reference is holding a consistent snapshot,
- * which any thread may read without a lock.
+ * The replicated state at one log position. It is immutable, so any thread can read it as a
+ * consistent snapshot without locking.
  *
- * @param applied the position of the last log entry applied
- * @param revision counts changes; a command that changes nothing leaves it
- * @param timeMillis the newest time of any entry; never goes back
- * @param chain a hash over every entry applied and its effects since the beginning: nodes that
- *     agree on {@code applied} agree on it, or one of them is wrong
+ * @param applied the position of the last applied log entry
+ * @param revision increases with each command that changes something
+ * @param timeMillis the latest time in any applied entry
+ * @param chain a running hash of all applied entries and their effects; nodes with the same {@code
+ *     applied} and different hashes have diverged
  */
 public record State(
     long applied,
@@ -29,11 +29,10 @@ public record State(
       new State(0, 0, 0, Tree.EMPTY, TreePMap.empty(), TreePMap.empty(), Settings.DEFAULT, 0);
 
   /**
-   * The one transition. No clock, no randomness, no IO; an exception here is a bug and stops the
-   * node.
+   * Applies a log entry. This is the only state transition, and it uses no clock, randomness or
+   * I/O. An exception is a bug and stops the node.
    *
-   * @param position of the entry in the log; positions grow, with gaps where the log holds entries
-   *     of its own
+   * @param position the entry's log position; positions increase, with gaps for Raft's own entries
    */
   public Step apply(long position, Entry entry) {
     if (position <= applied) {

@@ -3,13 +3,12 @@ package dev.muster.store.core;
 import java.util.List;
 
 /**
- * One position of the log, applied.
+ * The result of applying one log entry.
  *
- * @param verdict what became of the entry; unless it is {@code APPLIED}, there are no replies and
- *     no events
- * @param replies one for each command, in order
- * @param states one for each command: how things were right after it
- * @param events in the order in which they happened, by revision
+ * @param verdict unless it is {@code APPLIED}, the lists are empty
+ * @param replies the reply to each command, in order
+ * @param states the state right after each command
+ * @param events the changes to nodes, in order
  */
 public record Step(
     State state,

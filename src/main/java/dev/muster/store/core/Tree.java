@@ -5,11 +5,9 @@ import org.pcollections.PSortedSet;
 import org.pcollections.TreePSet;
 
 /**
- * The tree of nodes. Immutable: a change copies the nodes between it and the root and shares all
- * others.
+ * An immutable tree. A change copies the nodes on the path to the root and shares the rest.
  *
- * @param perishable the paths of all nodes whose {@link Life} may end by itself, for the leader's
- *     duty to look through
+ * @param perishable the paths of the TTL and container nodes, which the leader checks for expiry
  */
 public record Tree(Node root, PSortedSet<Path> perishable) {
   static final Tree EMPTY = new Tree(Node.EMPTY_ROOT, TreePSet.empty());
@@ -23,8 +21,8 @@ public record Tree(Node root, PSortedSet<Path> perishable) {
   }
 
   /**
-   * The newest revision that changed anything at or under the path; for an absent node, under its
-   * nearest ancestor.
+   * Returns the last revision that changed the subtree or, if the node does not exist, the subtree
+   * of its nearest ancestor.
    */
   public long subtreeRevision(Path path) {
     Node node = root;
@@ -38,7 +36,7 @@ public record Tree(Node root, PSortedSet<Path> perishable) {
     return node.stat().subtreeRevision();
   }
 
-  /** With a node created, replaced or (by {@code null}) deleted; its parent must exist. */
+  /** Returns a copy with a node created, replaced or, if null, deleted. Its parent must exist. */
   Tree with(Path path, @Nullable Node leaf, long revision, long timeMillis) {
     Node newRoot =
         path.isRoot() ? present(leaf, path) : rebuild(root, path, 0, leaf, revision, timeMillis);

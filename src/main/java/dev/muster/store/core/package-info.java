@@ -1,8 +1,7 @@
 /**
- * What is true: one immutable {@link dev.muster.store.core.State}, and one pure function that leads
- * to the next. No clock, no randomness, no IO, no locale, no iteration over an unordered
- * collection: every replica, every restart and every test gets the same answer. Imports nothing but
- * Java and PCollections.
+ * The state machine: an immutable {@link dev.muster.store.core.State} and a pure function that
+ * applies a log entry to it. It uses no clock, randomness, I/O, locale or unordered iteration, so
+ * every replica and every replay gets the same result. It depends only on the JDK and PCollections.
  */
 @NullMarked
 package dev.muster.store.core;

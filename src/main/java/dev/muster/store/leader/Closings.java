@@ -7,23 +7,24 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The sessions that are to end, in small portions: what ends is deleted by every node in the one
- * order of all writes, and however many end together, others' writes shall hardly wait for it. A
- * few commands are under way at a time, and so many a tick. Guarded by {@link SessionExpiry}.
+ * Queues expired sessions and splits them into small commands. Every node deletes their ephemeral
+ * nodes in log order, so a mass expiry would otherwise delay other writes. Guarded by the lock of
+ * {@link SessionExpiry}.
  *
- * @param <S> a session
+ * @param <S> the caller's representation of a session
  */
 final class Closings<S> {
-  /** Nodes that one command may delete, unless a single session owns more. */
+  /** The ephemeral nodes that one command may delete, unless a single session owns more. */
   static final int EPHEMERALS_PER_COMMAND_MAX = 32;
 
-  /** Sessions that one command ends. */
   static final int SESSIONS_PER_COMMAND_MAX = Math.min(32, Limits.SESSIONS_CLOSED_AT_ONCE_MAX);
 
-  /** Commands under way at a time: while one is forced to disk, the other is on its way. */
+  /** Two commands in flight let one replicate while the other is being fsynced. */
   static final int UNDER_WAY_MAX = 2;
 
-  /** Nodes, or sessions that own none, that one tick may add; four ticks are a second. */
+  /**
+   * Limits the queue, and so the work per tick. Counts ephemeral nodes, but at least 1 per session.
+   */
   static final int WAITING_MAX = 1_024;
 
   private record Waiting<S>(S session, int owned) {}
@@ -38,16 +39,11 @@ final class Closings<S> {
     underWay = 0;
   }
 
-  /** Whether it takes no more for now. */
   boolean isFull() {
     return waitingWeight >= WAITING_MAX;
   }
 
-  /**
-   * One more is to end.
-   *
-   * @param owned how many nodes it owns
-   */
+  /** Queues a session that owns the given number of ephemeral nodes. */
   void add(S session, int owned) {
     waiting.add(new Waiting<>(session, owned));
     waitingWeight += weight(owned);
@@ -57,7 +53,7 @@ final class Closings<S> {
     return Math.max(1, owned);
   }
 
-  /** Takes what the next command may end; empty if there is nothing, or no room for a command. */
+  /** Removes and returns the next command's sessions. Empty if too many commands are in flight. */
   List<S> next() {
     List<S> batch = new ArrayList<>();
     int ephemerals = 0;
@@ -76,12 +72,11 @@ final class Closings<S> {
     return batch;
   }
 
-  /** A command is on its way. */
   void sent() {
     underWay++;
   }
 
-  /** A command is done, refused or given up. */
+  /** Records that a command succeeded, was rejected or timed out. */
   void settled() {
     underWay--;
   }

@@ -148,7 +148,9 @@ public final class HeartbeatRelay implements Heartbeats {
     return batch;
   }
 
-  /** Yields the ids that were not recorded, once this node has caught up with the leader. */
+  /**
+   * Sends a batch. Completes with the unrecorded ids once this node has caught up with the leader.
+   */
   private CompletableFuture<Set<Long>> send(List<Renewal> batch) {
     String leader = store.status().leader();
     if (leader == null) {

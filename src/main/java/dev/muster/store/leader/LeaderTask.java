@@ -1,20 +1,21 @@
 package dev.muster.store.leader;
 
-/** A task of the leader's. All methods are called by one thread, and must not block. */
+/**
+ * Background work that runs only on the leader. One thread calls all methods; they must not block.
+ */
 public interface LeaderTask {
 
-  /** This node has become the one that does it; forget what was known before. */
+  /** Starts a term on this node. The task must discard its state from earlier terms. */
   void begin(LeaderTerm leaderTerm);
 
   /**
-   * Looks for what is to be done and proposes it.
+   * Proposes the commands that are due.
    *
-   * @param tenureMillis a clock that counts only while this node was able to work: while the
-   *     process was stopped (by a signal, a collection of garbage, a suspended machine) it stood
-   *     still
+   * @param tenureMillis the time since the term began, excluding pauses of the process such as a
+   *     stop signal, a garbage collection or a suspended machine
    */
   void tick(long tenureMillis);
 
-  /** This node has ceased to be the one. */
+  /** Ends the term, because this node no longer runs the leader tasks. */
   void end();
 }

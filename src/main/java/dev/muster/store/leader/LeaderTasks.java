@@ -14,14 +14,14 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the duties while this node leads. Not on Raft's thread, which would deadlock on waiting for
- * the log, but on one of its own, which looks several times a second at who leads.
+ * Runs the leader tasks while this node is the leader. A dedicated thread checks leadership several
+ * times a second, because Raft's own thread would deadlock waiting for the log.
  */
 public final class LeaderTasks implements AutoCloseable {
   static final long TICK_MILLIS = 250;
 
   /**
-   * A gap between two ticks counts as this at the most: what is longer was a pause of the process.
+   * The most that the term's clock advances per tick. A longer gap means that the process paused.
    */
   static final long TICK_COUNTED_MILLIS_MAX = 2 * TICK_MILLIS;
 
@@ -33,7 +33,7 @@ public final class LeaderTasks implements AutoCloseable {
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           task -> {
-            Thread created = new Thread(task, "muster-duties");
+            Thread created = new Thread(task, "muster-leader-tasks");
             created.setDaemon(true);
             return created;
           });
@@ -60,7 +60,7 @@ public final class LeaderTasks implements AutoCloseable {
             TimeUnit.MILLISECONDS);
   }
 
-  /** One look; on the duties' thread, or by a test instead of it. */
+  /** Runs one tick. Called on the scheduler's thread, or directly by a test. */
   void tick(long nowNanos) {
     ClusterStatus status = store.status();
     if (!status.isLeader() || status.term() != term) {
@@ -87,7 +87,7 @@ public final class LeaderTasks implements AutoCloseable {
     }
   }
 
-  /** Looks what became of the claim, and makes one where there is none. */
+  /** Submits a claim if none is in flight, and starts the tasks once it has succeeded. */
   private void claim(ClusterStatus status, long nowNanos) {
     if (claim == null) {
       claim = store.submit(LeaderTerm.claim(store.local(), status.node(), status.term()));
@@ -95,7 +95,7 @@ public final class LeaderTasks implements AutoCloseable {
     if (!claim.isDone()) {
       return;
     }
-    // If it was given up, no majority answered in time: the next tick tries again.
+    // A failure means that no quorum responded in time. The next tick retries.
     Reply reply = claim.isCompletedExceptionally() ? null : claim.join();
     claim = null;
     if (reply instanceof Reply.Done done) {
@@ -123,7 +123,7 @@ public final class LeaderTasks implements AutoCloseable {
     complained = false;
   }
 
-  /** One duty's trouble is not the others'. */
+  /** Calls every task, even if one of them throws. */
   private void forEachDuty(Consumer<LeaderTask> task) {
     leaderTasks.forEach(duty -> guarded(() -> task.accept(duty)));
   }
@@ -131,7 +131,7 @@ public final class LeaderTasks implements AutoCloseable {
   private static void guarded(Runnable task) {
     try {
       task.run();
-    } catch (Throwable unexpected) { // an Error too: what is scheduled would not run again
+    } catch (Throwable unexpected) { // Catches Errors too, because an uncaught one would cancel the schedule.
       LOG.error("A leader task failed; retrying", unexpected);
     }
   }

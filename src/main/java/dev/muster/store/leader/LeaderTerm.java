@@ -13,19 +13,16 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * One node's time as the one that does the duties, claimed by writing {@link #PATH}. Every command
- * of a duty carries the {@link #fence}: once another node has claimed, nothing that this one still
- * has under way can happen any more, however late it arrives.
- *
- * @param claimedRevision the revision of the claim
+ * The period in which one node runs the leader tasks. A node claims it by writing {@link #PATH}.
+ * Every command of a task carries the {@link #fence}, so once another node has claimed the tasks,
+ * the previous leader's in-flight commands are rejected however late they arrive.
  */
 public record LeaderTerm(long claimedRevision) {
   public static final Path PATH = Path.of("/muster/leader");
 
   /**
-   * A claim on top of what is known of the last one: it must not happen if somebody else has
-   * claimed meanwhile, for a node that no longer leads may have one under way for long, and it
-   * would lock out its successor.
+   * Returns the command that claims the tasks. It fails if another claim was made after the given
+   * state, because a deposed leader's delayed claim would otherwise lock out its successor.
    */
   static Command claim(State known, String node, long term) {
     Node last = known.tree().find(PATH);
@@ -33,8 +30,8 @@ public record LeaderTerm(long claimedRevision) {
         last == null
             ? new Guard.Absent(PATH)
             : new Guard.Modified(PATH, last.stat().modifiedRevision());
-    // Always as wide: a data budget that is used up refuses what grows, and the duties are what
-    // makes room again.
+    // The fixed width lets a claim succeed at the data budget, where the tasks must run to free
+    // space.
     String claim = String.format(Locale.ROOT, "%-96s", node + " term " + term);
     return new Command.Transact(
         List.of(onTop),
@@ -49,7 +46,7 @@ public record LeaderTerm(long claimedRevision) {
     return claim != null && claim.stat().modifiedRevision() == claimedRevision;
   }
 
-  /** Holds as long as nobody else has claimed. */
+  /** Returns a guard that holds until the next claim. */
   public Guard fence() {
     return new Guard.Modified(PATH, claimedRevision);
   }

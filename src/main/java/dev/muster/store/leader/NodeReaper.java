@@ -18,14 +18,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes ttl nodes that have outlived their time and containers that have lost their last child.
- * Ages are told by the clocks of the nodes: that of whoever wrote, and that of the leader.
+ * Deletes expired TTL nodes, and containers whose last child was deleted. A node's age compares the
+ * writer's wall clock with the leader's.
  */
 public final class NodeReaper implements LeaderTask {
-  /**
-   * Nodes looked at in one tick, so that a million of them do not keep the duties' thread busy; the
-   * next tick goes on behind them.
-   */
+  /** Limits the nodes scanned per tick, so that other tasks can run. The next tick continues. */
   static final int LOOKED_AT_MAX = 10_000;
 
   static final int COMMANDS_UNDER_WAY_MAX = 256;
@@ -35,20 +32,22 @@ public final class NodeReaper implements LeaderTask {
   private final long graceMillis;
   private final LongSupplier clockMillis;
 
-  /** Guarded by this: answers come on other threads. */
+  /** Guarded by this, because replies arrive on other threads. */
   private final Set<Path> underWay = new HashSet<>();
 
   private LeaderTerm leaderTerm = new LeaderTerm(0);
 
-  /** The last node looked at; absent before the first one. */
+  /** The path at which the scan resumes, or null to start from the beginning. */
   private @Nullable Path lookedAt;
 
   /**
-   * @param isShortLived of containers that go with their last child, as whoever fills them again
-   *     makes them anew in the same go
-   * @param graceMillis for which other containers are left in peace: whoever emptied one may be
-   *     about to fill it again. One that is short-lived has as long for its first child.
-   * @param clockMillis the clock that entries are stamped with
+   * Creates the task.
+   *
+   * @param isShortLived selects the containers to delete right after their last child, because
+   *     their writers recreate them in the same transaction as a new child
+   * @param graceMillis how long other empty containers are kept, in case a client is about to add a
+   *     child; also how long a short-lived container waits for its first child
+   * @param clockMillis the clock that timestamps log entries
    */
   public NodeReaper(
       ReplicatedStore store,

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 
 /**
- * The ledger that all leader tasks submit to. They have no caller who would see an error, so it
+ * The store that all leader tasks submit to. They have no caller who would see an error, so it
  * counts their rejected commands and logs each reason at most once a minute.
  */
 public final class ReportingStore extends ForwardingStore {

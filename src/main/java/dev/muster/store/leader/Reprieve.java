@@ -3,11 +3,11 @@ package dev.muster.store.leader;
 import dev.muster.store.core.Session;
 
 /**
- * Has a say before a silent session is ended. All methods are called under {@link SessionExpiry}'s
- * lock, return at once and call nothing of it.
+ * Can postpone the expiry of a session that has missed its heartbeats. Methods are called under the
+ * lock of {@link SessionExpiry}, so they must not block or call back into it.
  */
 public interface Reprieve {
-  /** Has nothing to say: sessions end when their time to live is over. */
+  /** Lets every session expire at its TTL. */
   Reprieve NONE =
       new Reprieve() {
         @Override
@@ -23,18 +23,16 @@ public interface Reprieve {
       };
 
   /**
-   * A session is silent for longer than its time to live. Asked again when the time that was
-   * answered is over, and perhaps earlier.
+   * Returns how much longer to keep a session whose TTL has elapsed, or 0 to expire it now. Called
+   * again when that time is over, and possibly earlier.
    *
-   * @param silentMillis since it was heard of last; the time in which nobody could be heard is not
-   *     counted
-   * @return for how long more it is to be kept; 0 to end it now
+   * @param silentMillis the time since the last heartbeat, excluding time without a quorum
    */
   long keepMillis(Session session, long silentMillis);
 
-  /** A session was heard of for the first time in this tenure, or since it was kept. */
+  /** Reports a session's first heartbeat in this term, or its first since an extension. */
   void heard(long session);
 
-  /** A session is over. */
+  /** Reports that a session has ended. */
   void gone(long session);
 }

@@ -19,52 +19,54 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
 /**
- * Ends sessions that nobody has heard of for their time to live. Deadlines are here alone, by the
- * tenure's clock: a new leader has heard nobody yet and gives everybody a full time to live, and a
- * leader that was stopped does not count the time in which it could not listen.
+ * Closes sessions that have sent no heartbeat for their TTL. Deadlines exist only in the leader's
+ * memory and use the term's clock. A new leader therefore gives every session a full TTL, and time
+ * in which the process was paused does not count.
  *
- * <p>A leader that is cut off hears nobody either, and may be in touch again before another one is
- * elected. So a session ends only after a majority has answered since it fell silent, and the time
- * in which none did is not counted.
+ * <p>A partitioned leader receives no heartbeats either, and may reconnect before another is
+ * elected. So a session is closed only after a quorum has responded since its deadline, and time
+ * without a quorum does not count.
  *
- * <p>Deadlines are in the order of time, and a sign of life does not move them: one that has come
- * is put off if its session was heard of meanwhile. So a tick costs what is due, however many live.
+ * <p>A heartbeat does not reorder the deadline queue. When a deadline comes up, it is postponed if
+ * the session was renewed meanwhile. A tick's cost thus depends on the deadlines that are due, not
+ * on the number of sessions.
  */
 public final class SessionExpiry implements LeaderTask {
   private static final Logger LOG = Logger.getLogger(SessionExpiry.class);
 
   /**
-   * Living sessions that one tick compares with those it knows, so that a million of them do not
-   * keep the duties' thread busy; the next tick goes on behind them. Until then, one that was never
-   * heard of is given time that is not its due.
+   * Limits the sessions that one tick compares with the tracked ones, so that other tasks can run.
+   * The next tick continues. A session without heartbeats gains time until the scan finds it.
    */
   static final int LOOKED_AT_MAX = 50_000;
 
-  /** Deadlines that one tick looks at; the rest waits for the next tick. */
+  /** Limits the deadlines that one tick takes from each queue. */
   static final int DUE_LOOKED_AT_MAX = 50_000;
 
-  /** Sessions that one tick finds to be silent: about each of them somebody is asked. */
+  /** Limits the newly overdue sessions per tick, each of which needs a call to the policy. */
   static final int FOUND_SILENT_MAX = 2_048;
 
-  /** Deadlines that are further away are looked at in between, to forget those that are gone. */
+  /** Distant deadlines are checked at this interval, to drop closed sessions from the queue. */
   static final long DUE_MILLIS_MAX = 60_000;
 
-  /** A majority that answers later than this was out of touch, and so were the sessions. */
+  /**
+   * A slower quorum check indicates a partition, during which heartbeats could not arrive either.
+   */
   static final long IN_TOUCH_MILLIS = 1_000;
 
   private final ReplicatedStore store;
   private final Reprieve reprieve;
   private final ToLongFunction<Session> granularityMillis;
 
-  /** What is known of the living, by id. Guarded by this: heartbeats come on other threads. */
+  /** The tracked sessions by id. Guarded by this, because heartbeats arrive on other threads. */
   private final NavigableMap<Long, Watched> watched = new TreeMap<>();
 
-  /** Each that is watched, unless it is to end or is kept, and some that are no more. */
+  /** The tracked sessions that are neither closing nor extended, and some discarded entries. */
   private final PriorityQueue<Watched> due = newQueue();
 
   /**
-   * Those that are kept though they are silent. Apart, so that many more that fall silent do not
-   * keep those waiting whose time is really over.
+   * The sessions that the policy has extended. They have their own queue, so that a flood of newly
+   * overdue sessions does not delay their expiry.
    */
   private final PriorityQueue<Watched> keptDue = newQueue();
 
@@ -74,36 +76,35 @@ public final class SessionExpiry implements LeaderTask {
   private final Closings<Watched> closings = new Closings<>();
   private boolean closing;
 
-  /** The living when the last round through them began; absent before the first. */
+  /** The sessions when the last scan began, or null before the first scan. */
   private @Nullable PSortedMap<Long, Session> roundOf;
 
-  /** The last session that this round has looked at; 0 between rounds. */
+  /** The last session id that the current scan has visited, or 0 between scans. */
   private long lookedAt;
 
-  /** When the newest question that a majority has answered was asked. */
+  /** The start time of the latest successful quorum check. */
   private long inTouchAtMillis;
 
   private boolean asking;
 
-  /** A session as the leader sees it. */
+  /** The leader's timers for one session. All times use the term's clock. */
   private static final class Watched {
     final long id;
     final long ttlMillis;
     final long granularityMillis;
 
-    /** When it was heard of last, by the tenure's clock. */
     long heardAt;
 
-    /** Until when it is kept though it is silent; 0 if it was not since it was heard of. */
+    /** The end of the policy's extension, or 0 if there was none since the last heartbeat. */
     long keptUntil;
 
-    /** Whether a sign of life is news to those who may keep it. */
+    /** Whether the next heartbeat must be reported to the policy. */
     boolean isNews = true;
 
-    /** Its place among the deadlines: when it is looked at. */
+    /** When to check the session next. This is the queue's sort key. */
     long dueAt;
 
-    /** Over, or watched by another one of these. */
+    /** Whether the session has ended or a newer entry has replaced this one. */
     boolean discarded;
 
     /** A command that closes it may still commit, so heartbeats can no longer save it. */
@@ -116,7 +117,7 @@ public final class SessionExpiry implements LeaderTask {
       this.heardAt = heardAt;
     }
 
-    /** One with another time to live begins anew. */
+    /** Returns false if the TTL has changed, in which case tracking starts over. */
     boolean isOf(Session session) {
       return id == session.id() && ttlMillis == session.ttlMillis();
     }
@@ -208,7 +209,7 @@ public final class SessionExpiry implements LeaderTask {
         return false;
       }
       if (known != null) {
-        known.discarded = true; // Its place in the queue belongs to the silence that just ended.
+        known.discarded = true; // The old entry is queued for the end of its extension.
       }
       known = watch(session, latestNow());
     }
@@ -220,14 +221,12 @@ public final class SessionExpiry implements LeaderTask {
     return true;
   }
 
-  /**
-   * What the clock may have got to since the last tick: nobody is given less than the full time.
-   */
+  /** Returns the latest time that the clock can show at the next tick, so no TTL is cut short. */
   private long latestNow() {
     return nowMillis + LeaderTasks.TICK_COUNTED_MILLIS_MAX;
   }
 
-  /** How long a session has left if it stays silent; unknown unless this node leads. */
+  /** Returns the session's remaining TTL, or empty unless this node is the leader and tracks it. */
   public synchronized OptionalLong millisLeft(Session session) {
     Watched known = watched.get(session.id());
     if (known == null) {
@@ -237,7 +236,6 @@ public final class SessionExpiry implements LeaderTask {
     return OptionalLong.of(Math.max(0, session.ttlMillis() - silent));
   }
 
-  /** How many sessions it has a time for. */
   synchronized int known() {
     return watched.size();
   }
@@ -250,7 +248,7 @@ public final class SessionExpiry implements LeaderTask {
     endSilent(living);
   }
 
-  // ---- who lives
+  // Tracking sessions
 
   private Watched watch(Session session, long heardAt) {
     Watched fresh = new Watched(session, granularityMillis.applyAsLong(session), heardAt);
@@ -260,16 +258,16 @@ public final class SessionExpiry implements LeaderTask {
   }
 
   private void enqueue(Watched each) {
-    // Not before the next tick: this one may be about to look at those that are due.
+    // A time in the past would make the current tick process the entry again.
     each.dueAt = Math.max(nowMillis, Math.min(each.endsAt(), nowMillis + DUE_MILLIS_MAX));
     (each.keptUntil > 0 ? keptDue : due).add(each);
   }
 
-  /** Goes on with a round through the living: watches who is new, forgets who is gone. */
+  /** Continues the scan that starts tracking new sessions and drops those that have ended. */
   private void lookAround(PSortedMap<Long, Session> living) {
     if (lookedAt == 0) {
       if (living == roundOf) {
-        return; // nobody came or went since
+        return; // No session has changed since the last scan.
       }
       roundOf = living;
     }
@@ -311,7 +309,6 @@ public final class SessionExpiry implements LeaderTask {
     reprieve.gone(each.id);
   }
 
-  // ---- who is silent
 
   private void endSilent(PSortedMap<Long, Session> living) {
     look(keptDue, DUE_LOOKED_AT_MAX, living);
@@ -319,7 +316,7 @@ public final class SessionExpiry implements LeaderTask {
     close();
   }
 
-  /** Looks at those that are due, until so many of them were silent. */
+  /** Processes the entries that are due, until {@code overdueMax} sessions were found overdue. */
   private void look(PriorityQueue<Watched> queue, int silentMax, PSortedMap<Long, Session> living) {
     int silent = 0;
     for (int looks = 0; looks < DUE_LOOKED_AT_MAX && silent < silentMax; looks++) {
@@ -348,10 +345,10 @@ public final class SessionExpiry implements LeaderTask {
     }
   }
 
-  /** Sends what there is room for. */
+  /** Proposes queued closes, up to the in-flight limit. */
   private void close() {
     if (closing) {
-      return; // an answer came at once, to the loop below
+      return; // A command completed synchronously, inside the loop below.
     }
     closing = true;
     try {
@@ -363,7 +360,7 @@ public final class SessionExpiry implements LeaderTask {
     }
   }
 
-  /** Some may have been heard of while they waited for their turn. */
+  /** Proposes closing the sessions, except those that were renewed while they were queued. */
   private void proposeSilent(List<Watched> some) {
     List<Watched> silent = new ArrayList<>();
     for (Watched each : some) {
@@ -379,7 +376,7 @@ public final class SessionExpiry implements LeaderTask {
     }
   }
 
-  /** Whether it is not to be ended now: it was heard of, or somebody keeps it for longer. */
+  /** Returns whether the session was renewed or the policy extends it. */
   private boolean isKept(Watched each, Session session) {
     if (nowMillis <= each.endsAt()) {
       return true;
@@ -404,7 +401,10 @@ public final class SessionExpiry implements LeaderTask {
     return millis > 0;
   }
 
-  /** Asks for a majority. Sessions end at the next tick, which {@link HeartbeatRelay} relies on. */
+  /**
+   * Starts a quorum check. Sessions are closed at the next tick, which {@link HeartbeatRelay}
+   * relies on.
+   */
   private void ask() {
     if (asking) {
       return;
@@ -444,7 +444,9 @@ public final class SessionExpiry implements LeaderTask {
     var unused = reply.whenComplete((done, failed) -> settled(proposedIn, silent));
   }
 
-  /** Done, refused or given up: what still lives is looked at again. */
+  /**
+   * Requeues the sessions whatever the command's result, so that any survivors are checked again.
+   */
   private synchronized void settled(LeaderTerm proposedIn, List<Watched> silent) {
     if (proposedIn.equals(leaderTerm)) {
       closings.settled();

@@ -1,7 +1,7 @@
 /**
- * What the leader does unasked: ends silent sessions, deletes nodes whose life is over. A duty only
- * proposes, through the ledger, and each of its commands is fenced by {@link
- * dev.muster.store.leader.Tenure}: the log decides.
+ * The leader's background tasks, such as expiring sessions and TTL nodes. A task only proposes
+ * commands, each fenced by its {@link dev.muster.store.leader.LeaderTerm}, so a deposed leader has
+ * no effect.
  */
 @NullMarked
 package dev.muster.store.leader;

@@ -76,7 +76,7 @@ public final class ClientMemory {
     return account(use, 0);
   }
 
-  /** Opens an account that keeps up to {@code keptBytes} of released memory for its next use. */
+  /** Opens an account that keeps up to the given amount of released memory for its next use. */
   public Account account(Use use, long keptBytes) {
     return new Account(this, use, keptBytes);
   }
@@ -156,7 +156,7 @@ public final class ClientMemory {
     return budgetBytes / PARTS * use.guaranteedParts;
   }
 
-  /** Returns what the use would hold of the pool after growing by so many bytes. */
+  /** Returns how much of the pool the use would hold after growing by the given bytes. */
   private long pooledBytes(Use use, long growth) {
     return Math.max(0, usedBytes(use) + growth - guaranteedBytes(use));
   }

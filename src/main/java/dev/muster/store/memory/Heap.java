@@ -1,6 +1,6 @@
 package dev.muster.store.memory;
 
-/** The shares of this JVM's heap. Caches also have fixed limits, which apply on large heaps. */
+/** Divides this JVM's heap among its uses. Caches also have fixed limits for large heaps. */
 public final class Heap {
   private static final long BYTES = Runtime.getRuntime().maxMemory();
 
@@ -21,13 +21,13 @@ public final class Heap {
   public static final long REQUEST_BODY_BYTES = BYTES / 32;
   public static final long UNCOMMITTED_BYTES = BYTES / 8;
 
-  /** The text being parsed at one time. A syntax tree can be fifty times as large. */
+  /** Limits the text being parsed concurrently. A syntax tree can be fifty times as large. */
   public static final int PARSING_CHARS = (int) Math.min(BYTES / 512, Integer.MAX_VALUE);
 
-  /** The imports and exports at one time. Each can hold 100 MiB. */
+  /** Limits concurrent imports and exports. Each can hold 100 MiB. */
   public static final int TRANSFERS = (int) Math.max(1, BYTES / (512 << 20));
 
-  /** The publish checks at one time. Each holds parsed layers and their merge. */
+  /** Limits concurrent publish checks. Each holds parsed layers and their merge. */
   public static final int PUBLISH_CHECKS = (int) Math.max(1, BYTES / (256 << 20));
 
   /** The budget for connections, waiting requests, watches and subscribers. */
@@ -39,7 +39,7 @@ public final class Heap {
   /** The buffered input or output at which a node stops reading from a connection. */
   public static final long CONNECTION_BUFFER_BYTES = BYTES / 512;
 
-  /** The heap from which tables have their full size. */
+  /** The heap size at which tables reach their full size. */
   private static final long FULL_SIZE_BYTES = 2L << 30;
 
   private Heap() {}

@@ -10,20 +10,20 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Asks many nodes the same, and says which of them did not answer. */
+/** Sends one request to several nodes, and reports those that did not respond. */
 public record AllNodes(ReplicatedStore store, Peers peers, Peers.Topic topic) {
 
   /**
-   * What the nodes answered.
+   * The collected responses.
    *
-   * @param silent those that did not
+   * @param silent the nodes that failed or did not respond in time
    */
   public record Answers(SortedMap<String, byte[]> byNode, SortedSet<String> silent) {}
 
   /**
-   * Asks each of some nodes; the future ends well.
+   * Sends the request to each node. The future never fails.
    *
-   * @param millis how long each may take
+   * @param millis the timeout for each node
    */
   public CompletableFuture<Answers> ask(SortedSet<String> nodes, byte[] question, long millis) {
     Map<String, CompletableFuture<byte @Nullable []>> asked = new LinkedHashMap<>();
@@ -52,7 +52,7 @@ public record AllNodes(ReplicatedStore store, Peers peers, Peers.Topic topic) {
             });
   }
 
-  /** All that there are, whether this node is in touch with them or not. */
+  /** Returns the names of all known nodes, including unreachable ones. */
   public SortedSet<String> all() {
     SortedSet<String> nodes = new TreeSet<>(peers.up());
     for (ClusterStatus.Member member : store.status().members()) {

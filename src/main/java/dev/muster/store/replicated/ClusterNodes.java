@@ -11,16 +11,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How all nodes do, each as it says itself. What one does not answer is missing, and said to be.
- * Methods return at once, from any thread; futures end well, on threads that must not wait.
+ * Collects a status report from every node, and lists the nodes that did not respond. Thread-safe
+ * and non-blocking. Callbacks on the futures must not block.
  */
 public final class ClusterNodes {
   private static final int VERSION = 1;
 
-  /** How long a node may take. */
   private static final long ANSWER_MILLIS = 2_000;
 
-  /** The same where it reads all of its state. */
+  /** A digest takes longer, because the node reads its whole state. */
   private static final long DIGEST_MILLIS = 30_000;
 
   private final ReplicatedStore store;
@@ -31,12 +30,13 @@ public final class ClusterNodes {
   private final Supplier<CompletableFuture<List<String>>> missingMasterKeys;
   private final Executor executor;
 
-  /** What runs on this node, since when. */
   public record Program(String version, long startedMillis) {}
 
   /**
-   * @param digests of this node's state at the time of asking, or of a later one
-   * @param executor looks at this node's disk, which may hang
+   * Creates the collector.
+   *
+   * @param digests supplies the digest of this node's current state, or of a later one
+   * @param executor runs the disk usage query, which may block
    */
   public ClusterNodes(
       ReplicatedStore store,
@@ -54,7 +54,7 @@ public final class ClusterNodes {
     this.executor = executor;
   }
 
-  /** Answers, from now on, what other nodes ask, and this one. */
+  /** Starts responding to status requests, including this node's own. */
   public void listen() {
     peers.onQuestion(Peers.Topic.NODES, this::answer);
   }
@@ -85,13 +85,12 @@ public final class ClusterNodes {
         List.of());
   }
 
-  // ---- asking all
 
   /**
-   * What the nodes answered.
+   * The collected reports.
    *
-   * @param leader the leader's name, as far as this node knows
-   * @param silent those that did not answer in time
+   * @param leader the leader's name, or null if this node knows none
+   * @param silent the nodes that did not respond in time
    */
   public record Found(
       SortedMap<String, NodeFigures> byNode, @Nullable String leader, SortedSet<String> silent) {
@@ -100,8 +99,8 @@ public final class ClusterNodes {
     }
 
     /**
-     * How many positions a node has not applied of those that the leader knows to be committed.
-     * Some are under way on a busy cluster. Absent if there is no leader, or it did not answer.
+     * Returns how many committed entries the node has not applied, which is often above zero on a
+     * busy cluster. Returns null if there is no leader or it did not respond.
      */
     public @Nullable Long lag(NodeFigures node) {
       NodeFigures leading = leader == null ? null : byNode.get(leader);
@@ -112,9 +111,9 @@ public final class ClusterNodes {
   }
 
   /**
-   * Asks all nodes.
+   * Requests a report from every node.
    *
-   * @param withDigest whether each shall read its whole state, which takes a while if that is large
+   * @param withDigest whether each node also hashes its whole state, which can be slow
    */
   public CompletableFuture<Found> ask(boolean withDigest) {
     return nodes

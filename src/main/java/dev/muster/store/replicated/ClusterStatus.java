@@ -8,14 +8,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the cluster does, as one node sees it.
+ * The Raft status of the cluster, as one node sees it.
  *
  * @param node this node's name
- * @param leader the leader's name; absent while none is known
- * @param term Raft's term
- * @param commitPosition the newest position of the log known to be committed
- * @param appliedPosition the newest position this node has applied
- * @param members all members of the cluster; what is unknown of one here is absent
+ * @param leader the leader's name, or null while none is known
+ * @param commitPosition the last log position known to be committed
+ * @param appliedPosition the last log position that this node has applied
  */
 public record ClusterStatus(
     String node,
@@ -47,12 +45,11 @@ public record ClusterStatus(
     return node.equals(leader);
   }
 
-  /** How many members must agree. */
   public int quorum() {
     return voters().size() / 2 + 1;
   }
 
-  /** How many more of those in touch may fail until too few are left to agree. */
+  /** Returns how many more voters can become unreachable before the quorum is lost. */
   public int failuresTolerated() {
     return Math.max(0, reachableVoters() - quorum());
   }
@@ -62,12 +59,11 @@ public record ClusterStatus(
   }
 
   /**
-   * One member.
+   * A cluster member.
    *
    * @param address the cluster port as {@code host:port}; null for a single node that has none
-   * @param reachable whether this node is in touch with it now
-   * @param lag how many positions of the leader's log it lacks; known to the leader only
-   * @param features those that it is known to support
+   * @param lag how many of the leader's log entries the member lacks; null except on the leader
+   * @param features the features that the member is known to support
    */
   public record Member(
       String name,

@@ -1,8 +1,8 @@
 package dev.muster.store.replicated;
 
 /**
- * The disk that holds a node's data.
+ * The size of a node's data disk.
  *
- * @param freeBytes what this process may still write there
+ * @param freeBytes the space available to this process
  */
 public record Disk(long bytes, long freeBytes) {}

@@ -19,18 +19,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node has applied, for its readers. One thread publishes: the one that applies the log; it
- * waits for nobody and completes no future. All else may be called from any thread.
+ * Publishes a node's applied state to readers. Only the thread that applies the log publishes; it
+ * never waits and never completes a future itself. Any thread may read.
  *
- * <p>The state becomes visible first, then its events, then those who wait for its revision are
- * woken: whoever is told of a revision by any future finds it in {@link #local}. Who reads a state
- * and then asks for its changes may come before the events, and waits for an instant.
+ * <p>The state is published first, then its events, and then the waiters for its revision are
+ * woken. So a revision reported by any future is already visible in {@link #local}. A reader that
+ * sees a state before its events are published waits briefly for them.
  */
 public final class LiveState implements AutoCloseable {
-  /** How many may wait for a revision to come. */
+  /** The limit on futures that wait for a revision. */
   public static final int WAITERS_MAX = 100_000;
 
-  /** One who waits for a revision; {@code number} tells those of the same revision apart. */
+  /** A waiter's sort key. The number distinguishes waiters for the same revision. */
   private record Ticket(long revision, long number) implements Comparable<Ticket> {
     @Override
     public int compareTo(Ticket other) {
@@ -49,25 +49,25 @@ public final class LiveState implements AutoCloseable {
   private final AtomicInteger waiting = new AtomicInteger();
 
   /**
-   * Starts empty.
+   * Creates an empty state.
    *
-   * @param executor completes the futures; must take every task until this is closed
+   * @param executor completes the futures; must accept every task until this is closed
    */
   public LiveState(EventLog log, Executor executor) {
     this.log = log;
     this.executor = executor;
   }
 
-  // ---- the applying thread
+  // Called by the thread that applies the log
 
-  /** The log has one more entry applied. */
+  /** Publishes the result of applying an entry. */
   public void publish(Step step) {
     show(step.state());
     log.append(step.state().revision(), step.events());
     arrive(step.state());
   }
 
-  /** A snapshot takes the place of what was applied so far. */
+  /** Replaces the state with one restored from a snapshot. */
   public void restore(State restored) {
     show(restored);
     log.reset(restored.revision());
@@ -96,16 +96,15 @@ public final class LiveState implements AutoCloseable {
     }
   }
 
-  // ---- any thread
+  // Called by any thread
 
-  /** What this node has applied so far. */
   public State local() {
     return state;
   }
 
   /**
-   * The state as soon as it holds the revision. There is no time-out: the caller cancels or
-   * completes the future, which leaves nothing behind.
+   * Completes with the state once it has reached the revision. There is no timeout: the caller
+   * cancels or completes the future, which unregisters it.
    */
   public CompletableFuture<State> at(long revision) {
     State now = state;
@@ -118,8 +117,8 @@ public final class LiveState implements AutoCloseable {
     }
     Arrival arrival = new Arrival(new Ticket(revision, tickets.incrementAndGet()));
     arrivals.put(arrival.ticket, arrival);
-    // The revision may have come between the look above and the registration; look again. Publish
-    // sets the state, then looks for arrivals: one of the two sees the other.
+    // The revision may have been published since the check above. The publisher sets the state
+    // before it looks for waiters, so at least one side sees the other.
     now = state;
     if (now.revision() >= revision) {
       arrival.complete(now);
@@ -131,21 +130,23 @@ public final class LiveState implements AutoCloseable {
     return arrival;
   }
 
-  /** As {@link EventLog#changes}, but looks at the tree first: quiet paths are never too old. */
+  /**
+   * Like {@link EventLog#changes}, but consults the tree first, so that a watch on an unchanged
+   * path is never compacted.
+   */
   public CompletableFuture<Changes> changes(Scope scope, Path path, long after) {
     State now = state;
-    // Nothing in (after, now]: so that is the same question as "after now", which needs no search
-    // through the history and has an answer even if the history does not go back that far.
+    // If the path is unchanged since the revision, watching from the current revision is
+    // equivalent. That needs no search, and works even if the history does not reach back that far.
     long from = scope.isCurrent(now, path, after) ? Math.max(after, now.revision()) : after;
     return log.changes(scope, path, from);
   }
 
-  /** How many wait for a revision to come. */
   public int waitingForRevision() {
     return waiting.get();
   }
 
-  /** Ends all futures, changes included, with {@link UnavailableException}. */
+  /** Fails all pending futures, including watches, with {@link UnavailableException}. */
   @Override
   public void close() {
     RuntimeException reason =
@@ -161,11 +162,11 @@ public final class LiveState implements AutoCloseable {
     try {
       executor.execute(task);
     } catch (RejectedExecutionException closing) {
-      task.run(); // better on the wrong thread than futures that never end
+      task.run(); // Running on the wrong thread is better than never completing the futures.
     }
   }
 
-  /** A future of {@link #at}; however it ends, its entry goes. */
+  /** A future returned by {@link #at}, which unregisters itself however it completes. */
   private final class Arrival extends CountedFuture<State> {
     private final Ticket ticket;
 

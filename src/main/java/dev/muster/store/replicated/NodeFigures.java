@@ -7,15 +7,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a node does, as it says itself.
+ * A node's report of its own status.
  *
- * @param version of its program
- * @param startedMillis when its process began
- * @param ready whether it knows a leader and has caught up
- * @param commitPosition the newest position of the log that it knows to be committed
- * @param appliedPosition the newest position that it has applied
- * @param disk the one that holds its data; absent if none does
- * @param digest of its state; absent unless asked for
+ * @param ready whether the node knows a leader and has caught up
+ * @param commitPosition the last log position that the node knows to be committed
+ * @param disk null if the node has no data disk
+ * @param digest null unless it was requested
  * @param missingMasterKeys ids of keys that secrets need and the node cannot use; checked only with
  *     the digest
  */
@@ -32,9 +29,9 @@ public record NodeFigures(
     List<String> missingMasterKeys) {
 
   /**
-   * The SHA-256 of a whole state, in hexadecimal: nodes have the same one at the same position.
+   * The hexadecimal SHA-256 of a state, which is equal on all nodes at the same log position.
    *
-   * @param applied the position of the log that the state is of
+   * @param applied the state's log position
    */
   public record Digest(long applied, String sha256) {}
 

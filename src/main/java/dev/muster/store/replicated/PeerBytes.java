@@ -8,19 +8,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /**
- * What nodes ask and answer each other, as bytes. All begins with its version; another version's
- * question is refused, and the asker takes that node for silent.
+ * Encodes requests and responses between nodes. Each starts with a version byte. A node rejects
+ * requests of another version, and the sender then reports it as unresponsive.
  */
 public final class PeerBytes {
   private PeerBytes() {}
 
-  /** Writes; a stream of bytes in memory does not fail. */
   @FunctionalInterface
   public interface Writer {
     void write(DataOutputStream out) throws IOException;
   }
 
-  /** Reads what is there. */
   @FunctionalInterface
   public interface Reader<T> {
     T read(DataInputStream in) throws IOException;
@@ -38,9 +36,9 @@ public final class PeerBytes {
   }
 
   /**
-   * Reads what {@link #write} wrote.
+   * Decodes what {@link #write} wrote.
    *
-   * @throws IllegalArgumentException if it is of another version, or malformed
+   * @throws IllegalArgumentException if the message is malformed or of another version
    */
   public static <T> T read(int version, byte[] bytes, Reader<T> reader) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {

@@ -7,44 +7,41 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * What the nodes tell and ask each other beside the log. Messages may be lost, and nobody is told;
- * what is sent to the leader reaches whoever leads now, this node included. A question is answered,
- * or its asker is told that it was not.
+ * Communication between nodes outside the Raft log. A message is one-way, goes to the current
+ * leader (which may be this node), and may be lost silently. A request always ends in a response or
+ * a failure.
  */
 public interface Peers {
-  /** The largest question. */
   int QUESTION_BYTES_MAX = 64 << 10;
 
-  /** The largest answer. */
   int ANSWER_BYTES_MAX = 1 << 20;
 
-  /** How many questions this node may wait for the answers of, and how many it works on. */
+  /** The limit on this node's outgoing requests in flight, and separately on its incoming ones. */
   int QUESTIONS_MAX = 2_048;
 
-  /** The longest that a question may take. */
   Duration QUESTION_TIMEOUT_MAX = Duration.ofSeconds(70);
 
   /**
-   * What a message or a question is about. The numbers are for ever, from 16 to 127: nodes of
-   * several versions talk to each other.
+   * The subject of a message or request. The numbers range from 16 to 127, and are permanent
+   * because nodes of different versions communicate.
    */
   enum Topic {
-    /** Sessions that were heard of: their ids. */
+    /** The ids of renewed sessions. */
     HEARTBEATS(16),
 
-    /** Who follows what, and who has not confirmed yet. */
+    /** The subscribers of a service, and which of them have not acknowledged a revision. */
     SUBSCRIBERS(17),
 
-    /** Whether an instance fails its check from there, too. */
+    /** Asks another node to confirm a failed health check. */
     CHECKS(18),
 
-    /** Who follows configuration, for people to see. */
+    /** The clients that watch configuration items. */
     LISTENERS(19),
 
-    /** How a node does, as it says itself. */
+    /** A node's status report. */
     NODES(20),
 
-    /** What was tried on a node: its audit trail. */
+    /** Queries of a node's audit log. */
     AUDIT(21),
 
     /** Membership requests for the leader. */
@@ -64,31 +61,26 @@ public interface Peers {
     }
   }
 
-  /** Sends to whoever leads now. False: nobody does, or the message could not be sent. */
+  /** Sends a message to the current leader. Returns false if there is none or sending failed. */
   boolean toLeader(Topic topic, byte[] message);
 
-  /** Has the messages of a topic handled, one handler each. It must return at once. */
+  /** Sets the handler for a topic's messages. It must not block. */
   void onMessage(Topic topic, Consumer<byte[]> handler);
 
-  /** This node's name. */
   String self();
 
-  /** The names of the nodes that this one is in touch with now, its own among them. */
+  /** Returns the names of the reachable nodes, including this one. */
   SortedSet<String> up();
 
   /**
-   * Asks a node, which may be this one. Returns at once; what depends on the future runs on threads
-   * of its own, and must not wait there.
-   *
-   * @param node its name
-   * @param timeout within which the future ends, whatever happens
-   * @return the answer, or {@link UnansweredException}
+   * Sends a request to a node, which may be this one, without blocking. The future completes within
+   * the timeout, with the response or an {@link UnansweredException}. Its callbacks must not block.
    */
   CompletableFuture<byte[]> ask(String node, Topic topic, byte[] question, Duration timeout);
 
   /**
-   * Has the questions of a topic answered, by one handler each. It must return at once; its future
-   * may end later, but the asker does not wait longer than {@link #QUESTION_TIMEOUT_MAX}.
+   * Sets the handler for a topic's requests. It must not block. The sender waits for the returned
+   * future for at most {@link #QUESTION_TIMEOUT_MAX}.
    */
   void onQuestion(Topic topic, Function<byte[], CompletableFuture<byte[]>> handler);
 }

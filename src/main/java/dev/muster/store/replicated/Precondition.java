@@ -17,7 +17,11 @@ public sealed interface Precondition {
   /** A failed condition, with the target's actual revision. */
   record Violation(boolean alreadyExists, String detail, long actual) {}
 
-  /** Returns null if the condition holds for the node. {@code what} names it in the message. */
+  /**
+   * Returns null if the condition holds for the node.
+   *
+   * @param what names the node in the error message
+   */
   default @Nullable Violation violation(String what, @Nullable Node present) {
     long actual = present == null ? 0 : present.stat().modifiedRevision();
     if (this instanceof Absent && present != null) {

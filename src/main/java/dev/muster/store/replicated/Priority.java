@@ -20,8 +20,8 @@ public enum Priority {
   DATA,
 
   /**
-   * Keeps existing data true: health, drains, lock hand-overs and the like. Applications send
-   * these, so they may use only half of the reserve.
+   * Updates to existing data, such as health, drains and lock hand-overs. Applications send these,
+   * so they may use only half of the reserve.
    */
   STATUS,
 
@@ -41,7 +41,9 @@ public enum Priority {
           .map(INTERNAL::child)
           .toList();
 
-  /** A change that adds more is data, wherever an application writes it. */
+  /**
+   * An application's change that adds more than this counts as {@link #DATA}, whatever its path.
+   */
   private static final long STATUS_BYTES_MAX = Limits.NODE_ATTRIBUTES_BYTES_MAX;
 
   /**

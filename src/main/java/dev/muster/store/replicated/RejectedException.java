@@ -2,10 +2,7 @@ package dev.muster.store.replicated;
 
 import dev.muster.store.core.Reply;
 
-/**
- * How a service says that the state refused its command: nothing has happened. In the core a
- * refusal is a value; here it ends a future.
- */
+/** Fails a future whose command the state machine rejected. The command had no effect. */
 public final class RejectedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -14,6 +11,14 @@ public final class RejectedException extends RuntimeException {
   public RejectedException(Reply.Refused refused) {
     super(refused.detail(), null, false, false);
     this.refused = refused;
+  }
+
+  /** Returns the reply of a command that succeeded, and throws for one that was rejected. */
+  public static Reply.Done requireDone(Reply reply) {
+    if (reply instanceof Reply.Done done) {
+      return done;
+    }
+    throw new RejectedException((Reply.Refused) reply);
   }
 
   public Reply.Refused refused() {

@@ -12,40 +12,40 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated state, as one node sees it. All methods return at once, from any thread. Futures
- * complete on an executor of the ledger's, never on the thread that applies the log; they end in
- * bounded time, with {@link UnavailableException} where the cluster could not answer (no leader, no
- * quorum, shutting down). Cancelling a future forgets the wait, not the command.
+ * One node's interface to the replicated state. Thread-safe and non-blocking.
+ *
+ * <p>Futures complete on the store's executor, never on the thread that applies the log. They fail
+ * with {@link UnavailableException} if there is no leader or quorum, or the node is shutting down.
+ * Cancelling a future stops the wait but not the command.
  */
 public interface ReplicatedStore {
 
   /**
-   * A command that was applied.
+   * The result of an applied command.
    *
-   * @param reply what came of it
-   * @param state how things were right after it, while {@link #local} may be newer; newer itself if
-   *     this node caught up by a snapshot meanwhile
+   * @param state the state right after the command, or a later one if this node caught up from a
+   *     snapshot meanwhile
    */
   record Applied(Reply reply, State state) {}
 
   /**
-   * Puts a command through the log. Completes once this node has applied it, so that {@link #local}
-   * shows its effect.
+   * Appends a command to the log. Completes once this node has applied it, so {@link #local} shows
+   * its effect.
    *
-   * @throws dev.muster.store.core.LimitExceededException at once, if the command passes a limit;
-   *     nothing has happened
+   * @throws dev.muster.store.core.LimitExceededException synchronously if the command exceeds a
+   *     limit
    */
   CompletableFuture<Applied> propose(Command command);
 
-  /** As {@link #propose}, for who only needs the reply. */
+  /** Like {@link #propose}, but returns only the reply. */
   default CompletableFuture<Reply> submit(Command command) {
     return propose(command).thenApply(Applied::reply);
   }
 
-  /** What this node has applied so far: consistent, but perhaps behind the other nodes. */
+  /** Returns the state that this node has applied, which is consistent but may be stale. */
   State local();
 
-  /** A state that holds everything acknowledged anywhere before this call: a linearizable read. */
+  /** Returns a state that includes every write acknowledged by any node before this call. */
   CompletableFuture<State> linearizable();
 
   /**
@@ -56,25 +56,21 @@ public interface ReplicatedStore {
     return linearizable();
   }
 
-  /** This node's state as soon as it has applied the revision; at once if it has. */
+  /** Completes with this node's state once it has applied the revision. */
   CompletableFuture<State> at(long revision);
 
   /**
-   * What changed at the path after a revision: completes at once if something did, else when
-   * something does. The caller bounds the wait by cancelling the future.
+   * Completes with the changes at a path after a revision, and waits if there are none yet. The
+   * caller limits the wait by cancelling the future.
    */
   CompletableFuture<Changes> changes(Scope scope, Path path, long afterRevision);
 
-  /**
-   * What happened in one revision that this node has applied, in order; empty if it changed no
-   * node, or is forgotten.
-   */
+  /** Returns an applied revision's events in order. Empty if it had none or was compacted. */
   List<Event> events(long revision);
 
-  /** How many wait for changes on this node now. */
+  /** Returns the number of watches waiting on this node. */
   int parked();
 
-  /** How the cluster does, from what this node knows. */
   ClusterStatus status();
 
   /** Returns how large the tree may grow: the data budget, or less if a member has a small heap. */
@@ -82,7 +78,7 @@ public interface ReplicatedStore {
     return local().settings().dataBudgetBytes();
   }
 
-  /** The disk that holds this node's data; absent if none does. */
+  /** Returns the usage of this node's data disk, or null if it has none. */
   default @Nullable Disk disk() {
     return null;
   }

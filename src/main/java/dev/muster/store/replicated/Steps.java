@@ -22,7 +22,9 @@ public final class Steps {
   private final Outage outage;
 
   /**
-   * @param turns shared by all that change the same places on this node
+   * Creates a writer.
+   *
+   * @param turns shared by all of this node's writers to the same paths
    */
   public Steps(ReplicatedStore store, Turns turns) {
     this(store, turns, new Outage(System::nanoTime));
@@ -34,7 +36,7 @@ public final class Steps {
     this.outage = outage;
   }
 
-  /** Returns a copy that shares the queues but uses another ledger, such as a fenced one. */
+  /** Returns a copy that shares the queues but uses another store, such as a fenced one. */
   public Steps over(ReplicatedStore other) {
     return new Steps(other, turns, outage);
   }

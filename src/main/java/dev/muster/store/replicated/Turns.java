@@ -31,7 +31,7 @@ public final class Turns {
     return mine.answer;
   }
 
-  /** Runs turns until one is asynchronous. Recursion could overflow the stack. */
+  /** Runs queued writes in a loop until one is asynchronous. Recursion could overflow the stack. */
   private void take(Path place, Turn<?> begin) {
     Turn<?> turn = begin;
     while (turn != null) {
@@ -54,24 +54,13 @@ public final class Turns {
     }
   }
 
-  /** Removes the finished turn and returns the next one. */
+  /** Removes the finished write and returns the next one. */
   private @Nullable Turn<?> next(Path place) {
-    Queue<Turn<?>> left =
-        places.computeIfPresent(
-            place,
-            (path, queue) -> {
-              queue.remove();
-              return queue.isEmpty() ? null : queue;
-            });
-    if (left == null) {
-      return null;
-    }
     Turn<?>[] first = new Turn<?>[1];
-    places.computeIfPresent(
-        place,
-        (path, queue) -> {
+    places.computeIfPresent(place, (path, queue) -> {
+          queue.remove();
           first[0] = queue.peek();
-          return queue;
+          return queue.isEmpty() ? null : queue;
         });
     return first[0];
   }

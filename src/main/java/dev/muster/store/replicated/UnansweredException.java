@@ -1,42 +1,34 @@
 package dev.muster.store.replicated;
 
-/** A node was asked by {@link Peers#ask} and gave no answer. */
+/** A {@link Peers#ask} call got no response. */
 public final class UnansweredException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** Why there is no answer. */
   public enum Reason {
-    /** This node is not in touch with it, or has lost it. */
+    /** The node is unreachable, or the connection to it was lost. */
     NOT_THERE,
-    /** It did not answer in time; one of an older version, that knows no questions, never does. */
+    /** The node did not respond in time. Versions without peer requests never respond. */
     TIMEOUT,
-    /** It does not know what it was asked: its version is an older one. */
+    /** The node runs an older version that does not support the request. */
     NOT_UNDERSTOOD,
-    /** This node, or that one, has too many questions under way. */
+    /** One of the two nodes has too many requests in flight. */
     BUSY,
-    /** The question, or the answer, passes its limit. */
+    /** The request or the response exceeds its size limit. */
     TOO_LARGE,
-    /** It failed to find an answer, as its log tells. */
+    /** The node's handler failed. Its log has the cause. */
     FAILED
   }
 
-  private final String node;
+  
   private final Reason reason;
 
-  /**
-   * Makes one.
-   *
-   * @param node the name of the one that was asked
-   */
   public UnansweredException(String node, Reason reason) {
     super("Node '" + node + "' did not respond: " + reason, null, false, false);
-    this.node = node;
+    
     this.reason = reason;
   }
 
-  public String node() {
-    return node;
-  }
+  
 
   public Reason reason() {
     return reason;

@@ -1,17 +1,17 @@
 package dev.muster.store.replicated;
 
 /**
- * The cluster could not answer in time: there is no leader, no majority, or this node is starting
- * or stopping.
+ * The cluster did not respond in time: it has no leader or quorum, or this node is starting or
+ * stopping.
  */
 public final class UnavailableException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** What is known of the command that was submitted. */
+  /** Whether the submitted command may have taken effect. */
   public enum Outcome {
-    /** It certainly did not happen and never will. */
+    /** The command was not applied and never will be. */
     NOT_DONE,
-    /** It may have happened, or may yet. */
+    /** The command may have been applied, or may still be. */
     UNKNOWN
   }
 

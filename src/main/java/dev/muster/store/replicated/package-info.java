@@ -1,4 +1,4 @@
-/** The one way in: what everything above the log sees of it. */
+/** The interface through which domains and services read, write and watch the replicated state. */
 @NullMarked
 package dev.muster.store.replicated;
 

@@ -13,15 +13,5 @@ public final class SessionErrors {
         "Session " + id + " does not exist or has ended. Open a new session.");
   }
 
-  static MusterException invalidOwner(String fault) {
-    return new MusterException(ErrorCode.INVALID_FIELD, "Invalid owner: " + fault + ".");
-  }
-
-  static MusterException wrongSecret(long id) {
-    return new MusterException(
-        ErrorCode.INVALID_SECRET,
-        "The secret does not match session "
-            + SessionId.format(id)
-            + ". Send the secret returned when the session was opened.");
-  }
+  
 }

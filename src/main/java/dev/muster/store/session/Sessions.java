@@ -1,5 +1,6 @@
 package dev.muster.store.session;
 
+import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Command;
@@ -43,7 +44,7 @@ public final class Sessions {
     }
   }
 
-  public record Closed(long id, long revision) {}
+  
 
   /**
    * Opens a session, which expires after its TTL without a heartbeat.
@@ -56,7 +57,7 @@ public final class Sessions {
     PlainText.firstFault(owner)
         .ifPresent(
             fault -> {
-              throw SessionErrors.invalidOwner(PlainText.describe(owner, fault));
+              throw new MusterException(ErrorCode.INVALID_FIELD, "Invalid owner: " + PlainText.describe(owner, fault) + ".");
             });
     return RetryLoop.repeat(
             OPEN_ATTEMPTS_MAX,
@@ -65,7 +66,7 @@ public final class Sessions {
               return store.submit(open).thenApply(reply -> new OpenAttempt(open, reply));
             },
             OpenAttempt::isIdTaken)
-        .thenApply(last -> last.opened(ttlMillis));
+        .thenApply(OpenAttempt::toOpened);
   }
 
   private record OpenAttempt(Command.OpenSession open, Reply reply) {
@@ -73,12 +74,9 @@ public final class Sessions {
       return reply instanceof Reply.Refused refused && refused.why() == Refusal.SESSION_EXISTS;
     }
 
-    Opened opened(long ttlMillis) {
-      if (reply instanceof Reply.Done done) {
-        return new Opened(
-            open.id(), SessionSecret.format(open.secret()), ttlMillis, done.revision());
-      }
-      throw new RejectedException((Reply.Refused) reply);
+    Opened toOpened() {
+long revision = RejectedException.requireDone(reply).revision();
+return new Opened(open.id(), SessionSecret.format(open.secret()), open.ttlMillis(), revision);
     }
   }
 
@@ -100,8 +98,8 @@ public final class Sessions {
   }
 
   /**
-   * Renews a session that this node has seen, without writing to the Raft log. Yields false if it
-   * has ended, and fails with {@link UnavailableException} if no leader confirms the renewal.
+   * Renews a session that this node has seen, without writing to the Raft log. Completes with false
+   * if it has ended, and fails with {@link UnavailableException} if no leader confirms the renewal.
    */
   public CompletableFuture<Boolean> renew(long id) {
     Session session = store.local().sessions().get(id);
@@ -111,21 +109,15 @@ public final class Sessions {
   }
 
   /** Ends the session and deletes the nodes that it owns. */
-  public CompletableFuture<Closed> close(long id, String secret) {
+  public CompletableFuture<Reply.Done> close(long id, String secret) {
     return authenticate(id, secret).thenCompose(session -> end(id));
   }
 
   /** Like {@link #close}, for a caller that is already authorized. */
-  public CompletableFuture<Closed> end(long id) {
+  public CompletableFuture<Reply.Done> end(long id) {
     return store
         .submit(new Command.CloseSessions(List.of(), List.of(id)))
-        .thenApply(
-            reply -> {
-              if (reply instanceof Reply.Done done) {
-                return new Closed(id, done.revision());
-              }
-              throw new RejectedException((Reply.Refused) reply);
-            });
+        .thenApply(RejectedException::requireDone);
   }
 
   /** Returns the session, or fails if it does not exist or the secret is wrong. */
@@ -134,7 +126,7 @@ public final class Sessions {
         .thenApply(
             session -> {
               if (!SessionSecret.matches(session, secret)) {
-                throw SessionErrors.wrongSecret(id);
+                throw new MusterException(ErrorCode.INVALID_SECRET, "The secret does not match session " + SessionId.format(id) + ". Send the secret returned when the session was opened.");
               }
               return session;
             });

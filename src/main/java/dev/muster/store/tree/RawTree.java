@@ -22,14 +22,12 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * Writes of single nodes, as a client asks for them. Methods return at once, from any thread;
- * futures end as {@link ReplicatedStore}'s do, and with {@link RejectedException} where the answer
- * is no.
- *
- * @see Branches for where raw writes are refused
+ * Writes single nodes for the tree API, outside the {@link Branches reserved branches}. Thread-safe
+ * and non-blocking. Futures fail like those of {@link ReplicatedStore}, or with {@link
+ * RejectedException}.
  */
 public final class RawTree {
-  /** How often a write without a precondition is tried when others create or delete meanwhile. */
+  /** Limits retries of a write that races with concurrent changes to its node. */
   private static final int ATTEMPTS_MAX = 8;
 
   private final ReplicatedStore store;
@@ -38,24 +36,20 @@ public final class RawTree {
     this.store = store;
   }
 
-  /** The same by way of another ledger, one with fences for example. */
-  public RawTree over(ReplicatedStore other) {
-    return new RawTree(other);
-  }
+  
 
   /**
-   * A node that is as wished.
+   * The result of a put.
    *
-   * @param path with the number that a sequential node was given
-   * @param revision the state's, after the write
+   * @param path the node's path, including any sequential suffix
+   * @param revision the store revision after the write
    */
   public record Written(Path path, Stat stat, boolean created, long revision) {}
 
-  /** A node that is gone. */
-  public record Deleted(Path path, long revision) {}
+  
 
   /**
-   * Creates a node or sets its data. What is as wished already stays as it is: no new revision.
+   * Creates a node or sets its data. Writing identical data creates no revision.
    *
    * @throws MusterException if the path is in a reserved branch
    */
@@ -65,13 +59,7 @@ public final class RawTree {
             ATTEMPTS_MAX,
             () -> attempt(wish),
             last -> last.reply instanceof Reply.Refused refused && helpsToTryAgain(wish, refused))
-        .thenApply(
-            last -> {
-              if (last.reply instanceof Reply.Done done) {
-                return written(wish, last.transact, last.before, done);
-              }
-              throw new RejectedException((Reply.Refused) last.reply);
-            });
+        .thenApply(last -> written(wish, last.transact, last.before, RejectedException.requireDone(last.reply)));
   }
 
   private record PutAttempt(@Nullable Node before, Command.Transact transact, Reply reply) {}
@@ -103,7 +91,8 @@ public final class RawTree {
       guards.add(new Guard.Created(path, node.stat().createdRevision()));
     }
     if (node != null && node.data().equals(wish.data())) {
-      // Even then the log is asked: what this node has read may be old.
+      // The data is unchanged, but the local read may be stale, so the guards still go through the
+      // log.
       guards.add(new Guard.Modified(path, node.stat().modifiedRevision()));
       return new Command.Transact(guards, List.of());
     }
@@ -125,7 +114,9 @@ public final class RawTree {
     return wanted == null || node.stat().life().equals(wanted);
   }
 
-  /** Whether what this node read was overtaken, rather than what the client demanded. */
+  /**
+   * Returns whether a stale local read caused the rejection, rather than the client's precondition.
+   */
   private boolean helpsToTryAgain(Wish wish, Reply.Refused refused) {
     if (wish.sequential()) {
       return false;
@@ -159,10 +150,10 @@ public final class RawTree {
   /**
    * Deletes a node.
    *
-   * @param recursive with all below it; otherwise a node with children is refused
+   * @param recursive whether to delete its descendants too; otherwise it must have no children
    * @throws MusterException if the path is in a reserved branch
    */
-  public CompletableFuture<Deleted> delete(
+  public CompletableFuture<Reply.Done> delete(
       Path path, boolean recursive, Precondition precondition) {
     refuseReserved(path);
     List<Guard> guards =
@@ -172,13 +163,7 @@ public final class RawTree {
     Change change = recursive ? new Change.DeleteSubtree(path) : new Change.Delete(path);
     return store
         .submit(new Command.Transact(guards, List.of(change)))
-        .thenApply(
-            reply -> {
-              if (reply instanceof Reply.Done done) {
-                return new Deleted(path, done.revision());
-              }
-              throw new RejectedException((Reply.Refused) reply);
-            });
+        .thenApply(RejectedException::requireDone);
   }
 
   private static void refuseReserved(Path path) {

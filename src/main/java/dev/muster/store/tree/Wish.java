@@ -7,12 +7,12 @@ import dev.muster.store.replicated.Precondition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a raw write shall bring about.
+ * A request to create a node or set its data.
  *
- * @param path of the node; with {@code sequential}, what its name begins with
- * @param life of a new node; absent for a persistent one, or whatever a present node has
- * @param sequential always a new node, its name ending in the parent's next number
- * @param parents whether missing ancestors are created too, as persistent nodes without data
+ * @param path the node's path or, if {@code sequential}, its prefix
+ * @param life null to create a persistent node, or to accept an existing node of any lifetime
+ * @param sequential whether to always create a node, with the parent's next number as a suffix
+ * @param parents whether to create missing ancestors, as persistent nodes without data
  */
 public record Wish(
     Path path,

@@ -1,4 +1,4 @@
-/** The users' own tree: raw writes, wherever no service gives a branch its meaning. */
+/** Raw writes to the parts of the tree that no service manages. */
 @NullMarked
 package dev.muster.store.tree;
 

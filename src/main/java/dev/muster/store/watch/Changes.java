@@ -3,14 +3,14 @@ package dev.muster.store.watch;
 import dev.muster.store.core.Event;
 import java.util.List;
 
-/** The answer to "what changed after this revision?". */
+/** The result of a watch for the changes after a revision. */
 public sealed interface Changes {
 
   /**
-   * All matching changes after the revision asked for, up to and including {@code upTo}; ask again
-   * with {@code upTo}.
+   * All matching changes after the requested revision, up to and including {@code upTo}, from which
+   * the watch continues.
    *
-   * @param events in order; all of one revision are in the same batch
+   * @param events in order; a revision's events are never split across batches
    */
   record Batch(long upTo, List<Event> events) implements Changes {
     public Batch {
@@ -19,10 +19,10 @@ public sealed interface Changes {
   }
 
   /**
-   * The revision asked for is so old that changes after it may be forgotten: read the tree again,
-   * then watch from there.
+   * The changes after the requested revision may have been discarded. The client must read the tree
+   * again and watch from that revision.
    *
-   * @param oldest the oldest revision that can be asked for now
+   * @param oldest the oldest revision that can still be watched from
    */
   record Compacted(long oldest) implements Changes {}
 }

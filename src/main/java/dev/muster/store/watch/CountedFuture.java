@@ -4,15 +4,15 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A future that says when it ends, once, however it ends: answered, failed, cancelled or timed out,
- * by whomever. So whoever has given it out forgets it, and nothing is left behind.
+ * A future that runs a callback exactly once when it succeeds, fails, is cancelled or times out, so
+ * that its issuer can unregister it.
  */
 public abstract class CountedFuture<T> extends CompletableFuture<T> {
 
-  /** The future has ended; called by the thread that ended it, once. */
+  /** Called once, on the thread that completed the future. */
   protected abstract void ended();
 
-  // Every way in which a future ends leads through one of these three, time-outs included.
+  // Every kind of completion, including a timeout, goes through one of these three methods.
 
   @Override
   public final boolean complete(T value) {
@@ -26,7 +26,7 @@ public abstract class CountedFuture<T> extends CompletableFuture<T> {
 
   @Override
   public final boolean cancel(boolean mayInterrupt) {
-    // Not by super.cancel, which also says yes to who cancels what is cancelled already.
+    // super.cancel also returns true if the future was already cancelled.
     return forget(super.completeExceptionally(new CancellationException())) || isCancelled();
   }
 

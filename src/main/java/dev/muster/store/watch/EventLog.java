@@ -13,26 +13,19 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of the newest revisions, and who waits for the next one. One thread appends: the one
- * that applies the log. It never waits for a reader, looks at no waiter it does not wake, and
- * completes no future; all else may be called from any thread.
+ * Holds the events of recent revisions, and the watches that wait for more. Only the thread that
+ * applies the log appends. It never waits for a reader, visits only the waiters that it wakes, and
+ * never completes a future itself. Any thread may read.
  *
- * <p><b>No wake-up is lost.</b> The appender publishes a revision, then looks for waiters. A reader
- * registers, then looks at the history again:
+ * <b>No wake-up is lost.</b> The appender (1) publishes revision R, (2) removes the path's waiters
+ * and (3) schedules their wake-up. A reader (a) registers at the path, (b) searches the history and
+ * (c) moves from SEARCHING to PARKED. If 1 precedes b, the search finds R. Otherwise a precedes 2,
+ * and the appender finds the waiter.
  *
- * <pre>
- *   appender                      reader
- *   1. publish revision R         a. register at the path
- *   2. take the path's waiters    b. look for changes after its revision
- *   3. have them woken            c. LOOKING -> PARKED
- * </pre>
- *
- * Whatever the order, R is seen: either 1 came before b, and b finds it; or b came before 1, so a
- * came before 2, and 2 finds the waiter. If both happen, the stage decides who answers: a waiter
- * that is still LOOKING is only TOLD, and its own thread registers and looks again. For one that is
- * PARKED, R is the first change since b that it waits for, since an earlier one would have taken it
- * out; so R's events alone are its answer, one answer for the whole group, and it stays right even
- * if the history has meanwhile forgotten R.
+ * <p>If both happen, the waiter's stage decides which thread completes it. A SEARCHING waiter is
+ * only marked NOTIFIED, and its own thread registers and searches again. For a PARKED waiter, R is
+ * the first matching change since b, because an earlier one would have removed it. So R's events
+ * are the result for the whole group, even if the history has discarded R meanwhile.
  */
 public final class EventLog implements AutoCloseable {
   public static final int EVENTS_MAX = 100_000;
@@ -40,12 +33,12 @@ public final class EventLog implements AutoCloseable {
   public static final int BATCH_EVENTS_MAX = 1_000;
   public static final int WAITERS_MAX = 200_000;
 
-  /** Further back than this, the executor looks through the history, not the caller's thread. */
+  /**
+   * A search through more revisions than this runs on the executor instead of the caller's thread.
+   */
   private static final int LOOK_AT_ONCE_MAX = 4_096;
 
-  /**
-   * So many futures are completed in one task, so that a large group is woken by several threads.
-   */
+  /** Limits the futures completed per task, so that several threads wake a large group. */
   private static final int WAKE_TOGETHER_MAX = 256;
 
   private final History history;
@@ -55,11 +48,7 @@ public final class EventLog implements AutoCloseable {
   private final Executor executor;
   private volatile @Nullable RuntimeException closed;
 
-  /**
-   * With the default bounds.
-   *
-   * @param executor completes the futures; must take every task until this log is closed
-   */
+  /** Creates a log with the default limits. */
   public EventLog(Executor executor) {
     this(
         EVENTS_MAX,
@@ -70,13 +59,13 @@ public final class EventLog implements AutoCloseable {
   }
 
   /**
-   * With bounds of its own.
+   * Creates a log.
    *
-   * @param eventsMax how many events are kept; the newest revision is kept whatever its size
-   * @param bytesMax how many bytes they may keep in memory
-   * @param batchMax an answer ends with the revision that reaches this number of events
-   * @param waitersMax how many futures may wait
-   * @param executor completes the futures; must take every task until this log is closed
+   * @param eventsMax the number of events to retain; the newest revision is always retained
+   * @param bytesMax the memory that the retained events may use
+   * @param batchMax a batch ends with the revision that reaches this number of events
+   * @param waitersMax the number of watches that may wait
+   * @param executor completes the futures; must accept every task until this log is closed
    */
   public EventLog(int eventsMax, long bytesMax, int batchMax, int waitersMax, Executor executor) {
     if (eventsMax < 1 || eventsMax > 1 << 24 || batchMax < 1) {
@@ -92,18 +81,18 @@ public final class EventLog implements AutoCloseable {
     this.executor = executor;
   }
 
-  /** The events of one revision, in order; empty if it had none, or is forgotten. Any thread. */
+  /** Returns a revision's events in order. Empty if it had none or was compacted. */
   public List<Event> of(long revision) {
     return history.of(revision);
   }
 
-  // ---- the appending thread
+  // Called by the appending thread
 
   /**
-   * What was applied up to and including this revision.
+   * Appends the events applied since the last call.
    *
-   * @param revision not below any appended before; the newest, with events or without
-   * @param events of revisions since then, in order; all of one revision in the same call
+   * @param revision the newest applied revision, which may have no events
+   * @param events in order; a revision's events must not be split across calls
    */
   public void append(long revision, List<Event> events) {
     for (int from = 0; from < events.size(); ) {
@@ -130,12 +119,12 @@ public final class EventLog implements AutoCloseable {
   }
 
   /**
-   * A snapshot of this revision was restored: what led to it is unknown here. All who wait for
-   * changes after an older revision are told {@link Changes.Compacted}.
+   * Discards the history after a snapshot of this revision was restored. Watches from older
+   * revisions complete with {@link Changes.Compacted}.
    */
   public void reset(long revision) {
     history.reset(revision);
-    // On this thread, for an append that came in between would answer waiters who missed the rest.
+    // Waiters are removed on this thread, or a later append could hide the gap from them.
     Changes answer = new Changes.Compacted(revision);
     for (Waiters.Group group : waiters.takeAll()) {
       run(() -> wakeAll(group, revision, answer));
@@ -153,7 +142,7 @@ public final class EventLog implements AutoCloseable {
     for (Event event : slot.events()) {
       Path path = event.path();
       Path parent = path.parent();
-      // Those above were taken out for a sibling already.
+      // The ancestors' waiters were already removed if the previous event was for a sibling.
       boolean above = !path.isRoot() && (parentBefore == null || !parent.equals(parentBefore));
       if (nodes) {
         wake(Scope.NODE, path, slot);
@@ -186,16 +175,15 @@ public final class EventLog implements AutoCloseable {
     }
   }
 
-  // ---- any thread
+  // Called by any thread
 
   /**
-   * What changed at the path after a revision: at once if something did; else as soon as something
-   * does. {@link Changes.Compacted} if changes after the revision may be forgotten. A revision of
-   * the future may be given: the answer then holds changes after that one only. The future may be
-   * cancelled or completed by the caller, for a time-out; that leaves nothing behind.
+   * Completes with the changes at a path after a revision, and waits if there are none yet.
+   * Completes with {@link Changes.Compacted} if they may have been discarded. The revision may be
+   * in the future. To time out, the caller cancels or completes the future, which unregisters it.
    *
-   * @return fails with {@link #tooManyWaiters} if too many wait, or with what {@link
-   *     #close(RuntimeException)} was given
+   * <p>Fails with {@link #tooManyWaiters}, or with the reason given to {@link
+   * #close(RuntimeException)}.
    */
   public CompletableFuture<Changes> changes(Scope scope, Path path, long after) {
     RuntimeException reason = closed;
@@ -219,7 +207,7 @@ public final class EventLog implements AutoCloseable {
     return waiter;
   }
 
-  /** Steps a to c above; the waiter is LOOKING. */
+  /** Performs steps a to c of the class comment. The waiter must be SEARCHING. */
   private void park(Waiter waiter) {
     while (!waiter.isDone()) {
       waiters.add(waiter);
@@ -240,10 +228,10 @@ public final class EventLog implements AutoCloseable {
     }
   }
 
-  /** Answers a group that was taken out, in tasks of bounded size. */
+  /** Wakes a group that was removed from the registry, in tasks of bounded size. */
   private void wakeAll(Waiters.Group group, long revision, Changes answer) {
     List<Waiter> together = new ArrayList<>();
-    // A woken waiter may enter another group: collect before waking, and read on before that.
+    // Waking may link a waiter into another group, so copy the list first.
     for (Waiter waiter = group.first(); waiter != null; waiter = waiter.next) {
       together.add(waiter);
     }
@@ -264,7 +252,7 @@ public final class EventLog implements AutoCloseable {
     if (waiter.after < revision) {
       waiter.complete(answer);
     } else if (waiter.move(Waiter.Stage.PARKED, Waiter.Stage.LOOKING)) {
-      park(waiter); // it waits for a later revision than the one that took it out
+      park(waiter); // The waiter's revision is still in the future.
     }
   }
 
@@ -272,41 +260,38 @@ public final class EventLog implements AutoCloseable {
     try {
       executor.execute(task);
     } catch (RejectedExecutionException closing) {
-      task.run(); // better on the wrong thread than futures that never end
+      task.run(); // Running on the wrong thread is better than never completing the futures.
     }
   }
 
-  /** How many futures wait. */
   public int parked() {
     return waiters.size();
   }
 
-  /** How many paths are waited for; one counts again in each scope. */
+  /** Returns the number of watched paths, counted once per scope. */
   public int parkedPaths() {
     return waiters.paths();
   }
 
-  /** How many events are kept. */
   public long events() {
     return history.window().events();
   }
 
-  /** How much they keep in memory, roughly; what they share with the tree is counted, too. */
+  /** Returns the approximate memory of the retained events, including data shared with the tree. */
   public long bytes() {
     return history.window().bytes();
   }
 
-  /** The oldest revision that can be asked for. */
+  /** Returns the oldest revision that can be watched from. */
   public long oldest() {
     return history.window().floor();
   }
 
-  /** The newest revision appended. */
   public long newest() {
     return history.window().last();
   }
 
-  /** Ends all futures, those given out and those still asked for, with this failure. */
+  /** Fails all pending and future watches with the given exception. */
   public void close(RuntimeException reason) {
     closed = reason;
     for (Waiters.Group group : waiters.takeAll()) {

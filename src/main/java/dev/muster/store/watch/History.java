@@ -10,26 +10,25 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest revisions and their events: a ring that one thread writes and any thread reads without
- * a lock.
+ * A ring buffer of recent revisions and their events, with one writer and lock-free readers.
  *
- * <p>Readers work on one published {@link Window}, and the writer never waits for them: it
- * overwrites the oldest slots below a slow reader, who notices because every slot knows its index.
- * The writer raises the floor before it takes slots away; so a reader that misses one finds the
- * reason in the newest window.
+ * <p>A reader works on one published {@link Window}. The writer never waits, so it may overwrite
+ * slots that a slow reader still needs. The reader detects this because each slot holds its index.
+ * The writer raises the floor before it frees slots, so a reader that misses a slot sees the
+ * compaction in the newest window.
  */
 final class History {
 
-  /** All events of one revision; they are never parted. */
+  /** All events of one revision. */
   record Slot(long index, long revision, List<Event> events, long bytes) {}
 
   /**
-   * What readers may look at.
+   * The readable part of the ring.
    *
-   * @param tail index of the oldest slot
-   * @param head index after the newest slot
-   * @param floor the newest revision that is forgotten: whoever knows this one has missed nothing
-   * @param last the newest revision, with events or without
+   * @param tail the index of the oldest slot
+   * @param head the index after the newest slot
+   * @param floor the newest compacted revision; a watch from it misses nothing
+   * @param last the newest revision, even if it had no events
    */
   record Window(long tail, long head, long floor, long last, long events, long bytes) {}
 
@@ -42,7 +41,7 @@ final class History {
   History(int eventsMax, long bytesMax) {
     this.eventsMax = eventsMax;
     this.bytesMax = bytesMax;
-    // A slot holds an event or more, so eventsMax + 1 slots are there at most, for a moment.
+    // Each slot holds at least one event, so at most eventsMax + 1 slots are ever in use.
     int capacity = Integer.highestOneBit(eventsMax) << 1;
     this.mask = capacity - 1;
     this.ring = new AtomicReferenceArray<>(capacity);
@@ -52,7 +51,7 @@ final class History {
     return window;
   }
 
-  /** Adds a revision and forgets the oldest ones where a bound is passed; never this one. */
+  /** Adds a revision, and compacts older ones while a limit is exceeded. */
   Slot append(long revision, List<Event> events) {
     Window before = window;
     long weight = 0;
@@ -77,13 +76,13 @@ final class History {
     return slot;
   }
 
-  /** A revision without events. */
+  /** Advances to a revision that has no events. */
   void skipTo(long revision) {
     Window now = window;
     window = new Window(now.tail, now.head, now.floor, revision, now.events, now.bytes);
   }
 
-  /** Forgets everything up to and including this revision, the newest from now on. */
+  /** Compacts everything up to and including this revision, which becomes the newest. */
   void reset(long revision) {
     Window before = window;
     window = new Window(before.head, before.head, revision, revision, 0, 0);
@@ -105,25 +104,25 @@ final class History {
     return slot;
   }
 
-  /** The slot, or nothing if it has been overwritten since. */
+  /** Returns the slot, or null if it has been freed or overwritten. */
   private @Nullable Slot slot(long index) {
     Slot slot = ring.get((int) index & mask);
     return slot == null || slot.index != index ? null : slot;
   }
 
-  /** The events of one revision; none if it had none, or is forgotten. */
+  /** Returns a revision's events. Empty if it had none or was compacted. */
   List<Event> of(long revision) {
     Slot slot = slot(indexAfter(window, revision - 1));
     return slot == null || slot.revision != revision ? List.of() : slot.events;
   }
 
-  /** How many slots a reader of everything after this revision would have to look at. */
+  /** Returns how many slots a search from this revision would visit. */
   long slotsAfter(long revision) {
     Window now = window;
     return now.head - indexAfter(now, revision);
   }
 
-  /** The index of the first slot newer than the revision. A slot that is gone counts as older. */
+  /** Returns the index of the first slot after the revision. A freed slot counts as older. */
   private long indexAfter(Window in, long revision) {
     long low = in.tail;
     long high = in.head;
@@ -140,7 +139,7 @@ final class History {
   }
 
   /**
-   * The changes after a revision; nothing if there are none yet.
+   * Returns the changes after a revision, or null if there are none yet.
    *
    * @param batchMax the batch ends with the revision that reaches this number of events
    */
@@ -154,11 +153,11 @@ final class History {
     for (; index < now.head && found.size() < batchMax; index++) {
       Slot slot = slot(index);
       if (slot == null) {
-        break; // overtaken: the floor says so below
+        break; // The slot was overwritten, which the floor check below reports.
       }
       addMatching(scope, path, slot, found);
     }
-    // Read again, after the slots: those that were gone by then are at or below this floor.
+    // Read the floor after the slots, so that it covers every slot that was missing.
     long floor = window.floor;
     if (after < floor) {
       return new Changes.Compacted(floor);
@@ -178,7 +177,7 @@ final class History {
     }
   }
 
-  /** What an event keeps in memory, roughly; children are shared with the tree and its past. */
+  /** Estimates an event's memory. The node's children are shared with the tree and do not count. */
   private static long weight(Event event) {
     long bytes = Limits.NODE_OVERHEAD_BYTES;
     bytes += event.node().data().length() + event.path().toString().length();

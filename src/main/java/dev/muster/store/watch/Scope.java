@@ -4,16 +4,16 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 
-/** Which changes a watcher of a path wants. */
+/** The changes that a watch on a path receives. */
 public enum Scope {
-  /** Changes of the node itself. */
+  /** Changes to the node itself. */
   NODE,
-  /** Changes of the node itself and of its direct children. */
+  /** Changes to the node and its direct children. */
   CHILDREN,
-  /** Changes of the node and of all below it. */
+  /** Changes to the node and all of its descendants. */
   SUBTREE;
 
-  /** Whether a change of {@code changed} is one of {@code watched} in this scope. */
+  /** Returns whether a watch on {@code watched} receives changes to {@code changed}. */
   public boolean covers(Path watched, Path changed) {
     return switch (this) {
       case NODE -> changed.equals(watched);
@@ -25,7 +25,7 @@ public enum Scope {
 
   /**
    * Returns whether a watcher at this revision has missed nothing. A watcher from before a restore
-   * may have seen changes that the restore took back, of which the tree has no trace.
+   * may have seen changes that the restore undid, of which the tree has no trace.
    */
   public boolean isCurrent(State state, Path path, long revision) {
     long touched = lastTouched(state, path);
@@ -33,15 +33,15 @@ public enum Scope {
   }
 
   /**
-   * No change that a watcher of the path wants is newer than this, as the tree remembers it. That
-   * change may be older: of some things the tree knows only that something near them changed.
+   * Returns an upper bound for the revision of the last change in this scope. It may be too high,
+   * because for some changes the tree records only that something nearby changed.
    */
   public long lastTouched(State state, Path path) {
     Node node = state.tree().root();
     for (int depth = 0; depth < path.depth(); depth++) {
       Node child = node.child(path.segment(depth));
       if (child == null) {
-        // The path can only have come and gone with this child, which is the parent's business.
+        // Creating or deleting the missing child would have updated this revision.
         return node.stat().childrenRevision();
       }
       node = child;

@@ -5,18 +5,18 @@ import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One caller who waits for a change: the future it was given, which is also its entry in {@link
- * Waiters}. However the future ends (answered, cancelled, timed out), the entry goes.
+ * A pending watch: both the caller's future and its entry in {@link Waiters}. The entry is removed
+ * however the future completes.
  */
 final class Waiter extends CountedFuture<Changes> {
 
-  /** Where the waiter stands; see {@link EventLog} for the steps. */
+  /** The waiter's stage in the protocol that {@link EventLog} describes. */
   enum Stage {
-    /** Its thread registers it or looks at the history; a wake-up only tells it to look again. */
+    /** The waiter's thread is registering it or searching. A wake-up only makes it search again. */
     LOOKING,
-    /** A wake-up came meanwhile. */
+    /** A wake-up arrived during the search. */
     TOLD,
-    /** Nothing was found; a wake-up answers. */
+    /** The search found nothing. A wake-up completes the future. */
     PARKED
   }
 
@@ -28,10 +28,10 @@ final class Waiter extends CountedFuture<Changes> {
   final long after;
   private final Waiters waiters;
 
-  @SuppressWarnings("UnusedVariable") // read by STAGE, which spares an object for each waiter
+  @SuppressWarnings("UnusedVariable") // Accessed through STAGE, which saves an object per waiter.
   private volatile Stage stage = Stage.LOOKING;
 
-  // Guarded by the lock of the path's entry in Waiters, until the group is taken out of it.
+  // Guarded by the lock of the path's entry in Waiters, until the group is removed from it.
   Waiters.@Nullable Group group;
   @Nullable Waiter previous;
   @Nullable Waiter next;

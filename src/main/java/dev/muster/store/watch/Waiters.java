@@ -10,13 +10,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who waits, found by scope and path. All who wait for the same thing are a group, which is taken
- * out in one step however large it is. Locks are those of single map entries, held for a few
- * instructions.
+ * The registry of pending watches. Waiters with the same scope and path form a group, which is
+ * removed in one step regardless of its size. Only single map entries are locked, and briefly.
  */
 final class Waiters {
 
-  /** Waiters of one path in one scope: a linked list, so that leaving it costs nothing. */
+  /** The waiters for one path and scope, as a linked list for constant-time removal. */
   static final class Group {
     private @Nullable Waiter first;
 
@@ -42,16 +41,15 @@ final class Waiters {
       waiter.group = null;
     }
 
-    /** The first waiter of a group that has been taken out. */
+    /** Returns the first waiter. Call this only after the group was removed from the registry. */
     @Nullable Waiter first() {
       return first;
     }
   }
 
   /**
-   * One scope's groups. The counter, not the map's {@code isEmpty}, says whether anybody is there:
-   * the map adds up several counters, and with others coming and going it may say "empty" though
-   * somebody was there all the time.
+   * One scope's groups. The counter replaces the map's {@code isEmpty}, which sums several counters
+   * and can wrongly report an empty map during concurrent updates.
    */
   private static final class Groups {
     final ConcurrentHashMap<Path, Group> byPath = new ConcurrentHashMap<>();
@@ -67,17 +65,17 @@ final class Waiters {
     }
   }
 
-  /** How many futures are given out and have not ended. */
+  /** Returns the number of admitted waiters that have not completed. */
   int size() {
     return size.get();
   }
 
-  /** How many paths are waited for; one counts again in each scope. */
+  /** Returns the number of watched paths, counted once per scope. */
   int paths() {
     return groups.values().stream().mapToInt(of -> of.byPath.size()).sum();
   }
 
-  /** A new waiter, counted but not yet findable; nothing if there are too many. */
+  /** Creates and counts a waiter without registering it. Returns null at the limit. */
   @Nullable Waiter admit(Scope scope, Path path, long after, int waitersMax) {
     if (size.incrementAndGet() > waitersMax) {
       size.decrementAndGet();
@@ -87,7 +85,9 @@ final class Waiters {
     return new Waiter(this, scope, path, after);
   }
 
-  /** Makes a waiter findable, again and again if need be; one that has ended stays out. */
+  /**
+   * Registers a waiter, unless it has completed. Called again after each wake-up without a result.
+   */
   void add(Waiter waiter) {
     of(waiter.scope)
         .byPath
@@ -98,13 +98,13 @@ final class Waiters {
               group.add(waiter);
               return group;
             });
-    // It may have ended before it came in, and nobody would take it out.
+    // If the waiter completed before it was added, nothing else would remove it.
     if (waiter.isDone()) {
       remove(waiter);
     }
   }
 
-  /** Called by a waiter once, when it ends. */
+  /** Unregisters a waiter. Called once, when it completes. */
   void ended(Waiter waiter) {
     remove(waiter);
     of(waiter.scope).waiters.decrementAndGet();
@@ -117,7 +117,7 @@ final class Waiters {
         .computeIfPresent(
             waiter.path,
             (path, group) -> {
-              // In another group: that one was taken out and is being woken.
+              // Otherwise the waiter's group was removed and is being woken.
               if (waiter.group == group) {
                 group.remove(waiter);
               }
@@ -129,14 +129,14 @@ final class Waiters {
     return of(scope).waiters.get() > 0;
   }
 
-  /** Takes out all who wait for this; from now on the group belongs to the caller. */
+  /** Removes and returns the path's group, which then belongs to the caller. */
   @Nullable Group take(Scope scope, Path path) {
     Map<Path, Group> byPath = of(scope).byPath;
-    // Most lookups find nobody, and get takes no lock.
+    // Most lookups find no group, and get() takes no lock.
     return byPath.get(path) == null ? null : byPath.remove(path);
   }
 
-  /** Takes out everybody who is findable when this is called. */
+  /** Removes and returns all groups that are registered when this is called. */
   List<Group> takeAll() {
     List<Group> taken = new ArrayList<>();
     for (Groups of : groups.values()) {

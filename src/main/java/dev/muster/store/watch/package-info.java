@@ -1,7 +1,4 @@
-/**
- * What just changed: the newest revisions, pulled by revision. A reader that never reads costs
- * nothing.
- */
+/** Recent changes, which watchers pull by revision. A watcher that stops reading costs nothing. */
 @NullMarked
 package dev.muster.store.watch;
 

@@ -149,12 +149,12 @@ class EntryCodecTest {
   void absurdCountsAndLengthsAreRefusedBeforeAnythingIsAllocated() {
     for (long count : new long[] {5, 1 << 20, Integer.MAX_VALUE, 1L << 40, -1}) {
       Output out = head();
-      out.varint(count); // commands
+      out.varint(count); // The command count.
       assertThrows(UnreadableException.class, () -> decode(out.toByteArray()));
 
       Output text = new Output(16);
       text.octet(EntryCodec.FORMAT);
-      text.varint(count); // length of the version
+      text.varint(count); // The length of the version string.
       assertThrows(UnreadableException.class, () -> decode(text.toByteArray()));
     }
   }
@@ -162,7 +162,7 @@ class EntryCodecTest {
   @Test
   void aValueHasOneFormOnly() {
     Output twoBytes = head();
-    twoBytes.octet(0x80); // 0 commands, in two bytes
+    twoBytes.octet(0x80); // A count of 0, padded to two bytes.
     twoBytes.octet(0);
     assertThrows(UnreadableException.class, () -> decode(twoBytes.toByteArray()));
 
@@ -183,7 +183,7 @@ class EntryCodecTest {
     out.zigzag(1);
     out.zigzag(1);
     out.varint(1);
-    out.varint(9); // a command
+    out.varint(9); // An unknown command number.
     assertEquals(
         "entry 4711 contains command number 9, written by Muster 0.3.0; this is Muster "
             + Version.CURRENT
@@ -212,7 +212,7 @@ class EntryCodecTest {
     assertTrue(messageOf(1, out.toByteArray()).endsWith("the data is damaged"));
   }
 
-  /** All of an entry but its commands. */
+  /** Returns an entry's header, up to the command count. */
   private static Output head() {
     Output out = new Output(64);
     out.octet(EntryCodec.FORMAT);

@@ -47,12 +47,11 @@ import org.pcollections.TreePSet;
 import org.pcollections.TreePVector;
 
 /**
- * Keeps the format what it was: {@code src/test/resources/log-format} holds bytes as they were
- * written once, and every version must read them and write the same.
+ * Checks that every version reads and writes the bytes in {@code src/test/resources/log-format}.
  *
- * <p>A file is never changed and never deleted. For a new row, add a sample here and run this test:
- * it fails, and leaves the new file under {@code target/log-format}, to be looked through and
- * copied. A test that fails for an old file has found a format that old logs cannot be read with.
+ * <p>Never change or delete a golden file. For a new row, add a sample here and run the test. It
+ * fails and writes the new file to {@code target/log-format}, for you to review and copy. A failure
+ * on an existing file means that old logs can no longer be read.
  */
 class GoldenFilesTest {
   private static final java.nio.file.Path FILES =
@@ -95,7 +94,7 @@ class GoldenFilesTest {
           new Guard.Unchanged(PATH, 0),
           new Guard.SessionAlive(0x0123_4567_89AB_CDEFL));
 
-  /** What came later is not in the samples of commands, whose files stay as they are. */
+  /** Newer guards are kept out of the sample commands, whose golden files must not change. */
   private static final List<Guard> LATER_GUARDS =
       List.of(
           new Guard.AttributesVersion(PATH, -3),
@@ -208,7 +207,7 @@ class GoldenFilesTest {
             });
   }
 
-  /** It came later, and is not in the samples of snapshots, whose files stay as they are. */
+  /** Sums are newer than the sample snapshots, so they have their own golden file. */
   @Test
   void aSumIsReadAsItWasWritten() {
     Output out = new Output(64);
@@ -236,7 +235,7 @@ class GoldenFilesTest {
     assertArrayEquals(golden, out.toByteArray());
   }
 
-  /** Sessions were not held by connections then. */
+  /** Sessions in format 1 have no holder. */
   @Test
   void aSnapshotOfFormat1IsStillRead() throws IOException {
     byte[] golden = golden("snapshot-format-1", new byte[0]);
@@ -249,7 +248,7 @@ class GoldenFilesTest {
     assertArrayEquals(golden("snapshot-format-2-digest", digest), digest);
   }
 
-  /** The numbers of constants are for ever too: the wire holds some, the chained hash others. */
+  /** These numbers are permanent, because the encoding and the chained hash contain them. */
   @Test
   void constantsKeepTheirNumbers() throws IOException {
     Set<String> numbers = new TreeSet<>();
@@ -268,11 +267,11 @@ class GoldenFilesTest {
     java.nio.file.Path file = FILES.resolve("constants.txt");
     String now = String.join("\n", numbers) + "\n";
     if (!Files.exists(file) || !now.equals(Files.readString(file))) {
-      candidate("constants.txt", now); // old lines stay; a new constant adds one
+      candidate("constants.txt", now); // A new constant adds a line. Existing lines must not change.
     }
     assertTrue(
         Files.exists(file),
-        () -> file + " is missing: look through " + CANDIDATES + " and copy it");
+        () -> file + " is missing: review " + CANDIDATES + " and copy it");
     assertEquals(Files.readString(file), now);
   }
 
@@ -291,7 +290,7 @@ class GoldenFilesTest {
     expected.add("reply-001-Done-sum");
     expected.add("entry-format-1");
     expected.add("snapshot-format-1");
-    expected.add("snapshot-format-1-digest"); // of what is only read now
+    expected.add("snapshot-format-1-digest"); // Format 1 is no longer written.
     expected.add("snapshot-format-2");
     expected.add("snapshot-format-2-digest");
     try (Stream<java.nio.file.Path> files = Files.list(FILES)) {
@@ -305,7 +304,9 @@ class GoldenFilesTest {
     }
   }
 
-  /** Put together by hand, so that the file depends on the format and not on the rules. */
+  /**
+   * Builds a state directly, so that its golden file does not depend on how commands are applied.
+   */
   private static State sampleState(long holder) {
     Path owned = Path.of("/services/s-1");
     Node instance = leaf(new Life.Ephemeral(7), Map.of("zone", "ä"), TreePMap.empty());
@@ -361,7 +362,10 @@ class GoldenFilesTest {
     return "%s-%03d-%s".formatted(kind, number, type.getSimpleName());
   }
 
-  /** What the file holds; if there is none, what is written now becomes a candidate for it. */
+  /**
+   * Returns a golden file's bytes. If it is missing, saves the given bytes as a candidate and
+   * fails.
+   */
   private static byte[] golden(String name, byte[] written) {
     java.nio.file.Path file = FILES.resolve(name + ".hex");
     try {
@@ -370,7 +374,7 @@ class GoldenFilesTest {
       }
       assertTrue(
           Files.exists(file),
-          () -> file + " is missing: look through " + CANDIDATES + " and copy it");
+          () -> file + " is missing: review " + CANDIDATES + " and copy it");
       return HexFormat.of().parseHex(Files.readString(file).replaceAll("\\s", ""));
     } catch (IOException failed) {
       return fail(failed);

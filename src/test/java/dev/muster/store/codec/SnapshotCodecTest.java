@@ -37,7 +37,7 @@ class SnapshotCodecTest {
       State state = states.state();
       byte[] bytes = write(state);
       State read = read(bytes);
-      // Compares what is derived too: sums over subtrees, perishable paths, what sessions own.
+      // This also compares derived data: subtree totals, expirable paths and ephemeral paths.
       assertEquals(state, read);
       assertArrayEquals(bytes, write(read));
       assertArrayEquals(SnapshotCodec.digest(state), SnapshotCodec.digest(read));
@@ -126,7 +126,7 @@ class SnapshotCodecTest {
     assertArrayEquals(bytes, join(bytes, blocks));
   }
 
-  /** What the checksums let through is read with no more trust: only a bug could have made it. */
+  /** Content with valid checksums is still validated, because a bug could have written it. */
   @Test
   void anyContentBehindRightChecksumsIsReadOrRefused() throws IOException {
     Random random = new Random(13);
@@ -140,7 +140,7 @@ class SnapshotCodecTest {
       try {
         read(framed(flipped));
       } catch (UnreadableException expected) {
-        // as good
+        // Rejecting the content is as valid as reading it.
       }
     }
     assertEquals(state, read(framed(bytes)));

@@ -38,12 +38,12 @@ class Utf8Test {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "80", // continues nothing
+        "80", // a stray continuation byte
         "c3",
         "e282",
-        "f09f98", // cut off
+        "f09f98", // truncated
         "c328",
-        "e28228", // not continued
+        "e28228", // a missing continuation byte
         "c080",
         "c1bf",
         "e08080",
@@ -51,7 +51,7 @@ class Utf8Test {
         "f4908080",
         "f5808080",
         "ff", // beyond Unicode
-        "eda080edb080" // a pair in six bytes instead of four
+        "eda080edb080" // a surrogate pair in six bytes instead of four
       })
   void bytesThatAreNoTextAreRefused(String hex) {
     byte[] bytes = HexFormat.of().parseHex(hex);

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Numbers that the state itself adds to. */
+/** Tests {@link Change.Add}. */
 class AdditionTest {
   private final World world = new World();
 
@@ -77,7 +77,7 @@ class AdditionTest {
     assertEquals(List.of(most), sums(world.done(number("/n", most - number))));
   }
 
-  /** Only what {@link Long#toString(long)} writes is one: all nodes must agree on it for ever. */
+  /** Only the output of {@link Long#toString(long)} is a number, so that all nodes always agree. */
   @ParameterizedTest
   @ValueSource(
       strings = {"", " ", "-", "+1", "-0", "01", "1 ", "1.0", "\u0661", "9223372036854775808"})

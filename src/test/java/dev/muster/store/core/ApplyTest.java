@@ -15,7 +15,7 @@ import dev.muster.store.core.Proposer.Verdict;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Entries as a whole: once each, in order, whoever proposes them and however often. */
+/** Checks that each proposer's entries are applied once and in order. */
 class ApplyTest {
   private State state = State.EMPTY;
 
@@ -45,8 +45,8 @@ class ApplyTest {
     }
     assertEquals(Limits.PROPOSERS_MAX, state.proposers().size());
     String first = "node" + ((Limits.PROPOSERS_MAX - 1) * 7 % Limits.PROPOSERS_MAX);
-    // The one started first goes, unless it is the one that proposes; an entry that is not applied
-    // drops nobody.
+    // The lowest incarnation is evicted, unless it is the current proposer. An entry that is not
+    // applied evicts no proposer.
     assertEquals(Verdict.OUT_OF_ORDER, apply("another", 1, 2).verdict());
     assertNotNull(state.proposers().get(first));
     apply("another", 1, 1);
@@ -62,12 +62,12 @@ class ApplyTest {
     return new Command.Transact(List.of(), List.of(changes));
   }
 
-  /** One line an entry of proposer {@code n}: its verdict, whatever came before. */
+  /** Applies a series of entries from one proposer, and checks each verdict. */
   @Test
   void verdicts() {
     Object[][] entries = {
       // incarnation, sequence, verdict
-      {5, 2, Verdict.OUT_OF_ORDER}, // begins in the middle
+      {5, 2, Verdict.OUT_OF_ORDER}, // the first sequence number must be 1
       {5, 1, Verdict.APPLIED},
       {5, 1, Verdict.REPEATED},
       {5, 3, Verdict.OUT_OF_ORDER},
@@ -77,8 +77,8 @@ class ApplyTest {
       {5, 1, Verdict.REPEATED},
       {4, 1, Verdict.STALE},
       {4, 4, Verdict.STALE},
-      {7, 4, Verdict.OUT_OF_ORDER}, // a new run begins at 1 again
-      {5, 4, Verdict.APPLIED}, // and has not begun yet
+      {7, 4, Verdict.OUT_OF_ORDER}, // a new incarnation starts at 1 again
+      {5, 4, Verdict.APPLIED}, // so the old one is still current
       {7, 1, Verdict.APPLIED},
       {5, 5, Verdict.STALE},
       {7, 2, Verdict.APPLIED},
@@ -122,10 +122,10 @@ class ApplyTest {
     assertEquals(new Reply.Done(1, outcomes("/a", 1, step)), step.replies().get(0));
     assertInstanceOf(Reply.Refused.class, step.replies().get(1));
     assertEquals(2, ((Reply.Done) step.replies().get(2)).revision());
-    assertEquals(new Reply.Done(2, List.of()), step.replies().get(3), "a check sees all before");
+    assertEquals(new Reply.Done(2, List.of()), step.replies().get(3), "a command sees the earlier commands");
     assertNull(state.tree().find(Path.of("/b")));
     assertEquals(
-        List.of(1L, 2L), step.events().stream().map(Event::revision).toList(), "one each command");
+        List.of(1L, 2L), step.events().stream().map(Event::revision).toList(), "one revision per command");
   }
 
   private static List<Reply.Outcome> outcomes(String path, long revision, Step step) {
@@ -155,7 +155,7 @@ class ApplyTest {
     assertNull(proposer.answersTo(3));
 
     apply("n", 1, 1, transact(add("/a")));
-    assertSame(proposer, state.proposers().get("n"), "a repeated entry is answered the same");
+    assertSame(proposer, state.proposers().get("n"), "a repeated entry keeps its replies");
 
     List<Reply> third = apply("n", 1, 3, transact(put("/a", "x"))).replies();
     proposer = state.proposers().get("n");
@@ -185,7 +185,7 @@ class ApplyTest {
     apply(3, 6_000, "b", 1, 2);
     assertEquals(6_000, state.timeMillis());
     apply(4, 9_000, "b", 1, 2);
-    assertEquals(6_000, state.timeMillis(), "an entry that is not applied brings no time either");
+    assertEquals(6_000, state.timeMillis(), "a skipped entry does not advance the time");
   }
 
   private Node find(String path) {

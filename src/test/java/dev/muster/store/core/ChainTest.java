@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Nodes that applied something else have another hash. */
+/** Checks that nodes that apply different entries get different hashes. */
 class ChainTest {
 
   private static Entry entry(String proposer, long incarnation, long sequence, Command... command) {
@@ -36,7 +36,7 @@ class ChainTest {
   static Stream<Arguments> pairs() {
     return Stream.of(
         Arguments.of("a barrier's proposer", entry("a", 1, 1), entry("b", 1, 1)),
-        Arguments.of("a barrier's run", entry("a", 1, 1), entry("a", 2, 1)),
+        Arguments.of("a barrier's incarnation", entry("a", 1, 1), entry("a", 2, 1)),
         Arguments.of("a barrier or a check", entry("n", 1, 1), does()),
         Arguments.of("a verdict", entry("a", 1, 1), entry("a", 1, 2)),
         Arguments.of("a path", does(add("/a")), does(add("/b"))),
@@ -47,7 +47,7 @@ class ChainTest {
             does(put("/a", "", Map.of("v", "k")))),
         Arguments.of("a kind", does(add("/a")), does(add("/a", Life.container()))),
         Arguments.of("a ttl", does(add("/a", ttl(1_000))), does(add("/a", ttl(2_000)))),
-        Arguments.of("done or refused", does(add("/a")), does(add("/a/b"))),
+        Arguments.of("applied or rejected", does(add("/a")), does(add("/a/b"))),
         Arguments.of("a session", opens(7, 5_000, "a", "x"), opens(8, 5_000, "a", "x")),
         Arguments.of("a session's ttl", opens(7, 5_000, "a", "x"), opens(7, 6_000, "a", "x")),
         Arguments.of("a session's owner", opens(7, 5_000, "a", "x"), opens(7, 5_000, "b", "x")),
@@ -75,11 +75,11 @@ class ChainTest {
     long chain = before.apply(position, one).state().chain();
     assertNotEquals(chain, before.apply(position, other).state().chain(), what);
     assertNotEquals(chain, before.apply(position + 1, one).state().chain(), "another position");
-    assertNotEquals(chain, State.EMPTY.apply(position, one).state().chain(), "another past");
+    assertNotEquals(chain, State.EMPTY.apply(position, one).state().chain(), "another history");
     assertEquals(chain, before.apply(position, one).state().chain(), "the same again");
   }
 
-  /** Pinned: nodes of different versions compare their hashes. */
+  /** The hash is pinned because nodes of different versions compare it. */
   @Test
   void theHashIsTheSameOnEveryPlatform() {
     World world = new World().opens(7);

@@ -3,7 +3,7 @@ package dev.muster.store.core;
 import java.util.Map;
 import org.pcollections.TreePMap;
 
-/** Changes and values in the few letters that a scenario wants; for static import. */
+/** Short factories for changes, for static import in tests. */
 public final class Edits {
   private Edits() {}
 
@@ -23,7 +23,7 @@ public final class Edits {
     return new Change.Create(Path.of(path), Bytes.EMPTY, TreePMap.empty(), life, false);
   }
 
-  /** Creates with a suffix: the last segment is the name's beginning. */
+  /** Creates a sequential node. The last segment is the name's prefix. */
   public static Change.Create sequential(String path) {
     return sequential(path, Life.persistent());
   }
@@ -60,7 +60,6 @@ public final class Edits {
     return new Change.SetAttributes(Path.of(path), Change.attributes(attributes));
   }
 
-  /** Adds to a number. */
   public static Change.Add number(String path, long delta) {
     return new Change.Add(Path.of(path), delta);
   }

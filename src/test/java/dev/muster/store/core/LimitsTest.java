@@ -20,11 +20,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What never enters the log. */
+/** Checks that commands beyond a limit are rejected before they enter the log. */
 class LimitsTest {
   private static final int MIB = 1 << 20;
 
-  /** One line a limit: a command that just passes, one that does not, and by which value. */
+  /** Each case has a limit, the reported value, a command at the limit and one just beyond it. */
   static Stream<Arguments> limits() {
     return Stream.of(
         limit("node.data", 1_048_577, transact(data(MIB)), transact(data(MIB + 1))),
@@ -142,7 +142,7 @@ class LimitsTest {
     return put("/a", "", map);
   }
 
-  /** One attribute of so many bytes, key included, in characters of two bytes where that goes. */
+  /** Sets one attribute of the given size including its key, using two-byte characters. */
   private static Change text(int bytes) {
     String key = bytes % 2 == 0 ? "kk" : "k";
     return Edits.attributes("/a", Map.of(key, "ü".repeat((bytes - key.length()) / 2)));

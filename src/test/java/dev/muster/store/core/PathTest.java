@@ -66,7 +66,7 @@ class PathTest {
     assertTrue(message.contains("U+%04X at position 2".formatted(point)), message);
   }
 
-  /** The log has it as text. */
+  /** The log stores a sequential prefix as text. */
   @ParameterizedTest
   @ValueSource(strings = {"/", "/a"})
   void whatBeginsWithNothingIsReadAsItWasWritten(String parent) {
@@ -106,7 +106,7 @@ class PathTest {
         LimitExceededException.class, () -> Path.of("/x".repeat(Limits.PATH_DEPTH_MAX + 1)));
   }
 
-  /** The bound on length is looked at before the text is taken apart. */
+  /** The length is checked before the text is parsed. */
   @Test
   void anEndlessTextIsRefusedByItsLength() {
     String text = "/x".repeat(1 << 20) + "//";

@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import org.pcollections.PSortedMap;
 
 /**
- * Commands of every kind, the same for the same seed. Most name nodes and sessions that are there,
- * or could be, so that many succeed and many are refused; texts reach into every corner of Unicode.
+ * Generates commands of every type from a seed. Most refer to existing or plausible nodes and
+ * sessions, so that many succeed and many are rejected. Strings cover all of Unicode.
  */
 public final class RandomCommands {
   private static final String[] NAMES = {
@@ -26,7 +26,7 @@ public final class RandomCommands {
     this.random = random;
   }
 
-  /** A command to be applied to this state, or to a later one. */
+  /** Returns a command for this state or a later one. */
   public Command next(State state) {
     return switch (random.nextInt(20)) {
       case 0, 1 ->
@@ -119,7 +119,7 @@ public final class RandomCommands {
     };
   }
 
-  /** Of a node that is there as often as not. */
+  /** Returns a path, which exists about half of the time. */
   public Path path(State state) {
     Path path = Path.ROOT;
     Node node = state.tree().root();
@@ -135,7 +135,7 @@ public final class RandomCommands {
     return path;
   }
 
-  /** One that lives, if there is one, and now and then one that does not. */
+  /** Returns a session id, usually of an existing session. */
   public long session(State state) {
     if (state.sessions().isEmpty() || random.nextInt(8) == 0) {
       return 1 + (random.nextLong() >>> 1) / 2;
@@ -165,7 +165,7 @@ public final class RandomCommands {
     return Bytes.wrap(bytes);
   }
 
-  /** Any Java text: unpaired surrogates and noncharacters included. */
+  /** Returns an arbitrary string, which may contain unpaired surrogates and noncharacters. */
   public String text() {
     StringBuilder text = new StringBuilder();
     while (random.nextInt(8) != 0) {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** States that random entries led to, and the entries; the same for the same seed. */
+/** Generates random entries from a seed, and the states that they produce. */
 public final class RandomStates {
   private static final String[] PROPOSERS = {"node-1", "node-2", "node-3"};
   private static final int COMMANDS_MAX = 8;
@@ -21,7 +21,7 @@ public final class RandomStates {
     commands = new RandomCommands(random);
   }
 
-  /** The state that this many random entries lead to. */
+  /** Returns the state after the given number of random entries. */
   public static State after(long seed, int entries) {
     RandomStates states = new RandomStates(seed);
     for (int i = 0; i < entries; i++) {
@@ -41,7 +41,7 @@ public final class RandomStates {
   }
 
   /**
-   * An entry of one of three nodes, made for the present state; now and then its node restarted.
+   * Returns an entry for the current state from one of three proposers, which sometimes restart.
    */
   public Entry nextEntry() {
     int proposer = random.nextInt(PROPOSERS.length);

@@ -26,10 +26,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the state refuses, and that a refusal leaves everything as it was. */
+/** Checks which commands are rejected, and that a rejection changes nothing. */
 class RefusalTest {
 
-  /** Revision 1: session 7. Revision 2: all of the tree. Revision 3: data of {@code /a/b}. */
+  /** Revision 1 opens session 7, revision 2 creates the tree, and revision 3 sets {@code /a/b}. */
   private static World world() {
     World world = new World().opens(7);
     world.done(add("/a"), add("/a/b"), ephemeral("/e", 7));
@@ -39,7 +39,7 @@ class RefusalTest {
 
   static Stream<Arguments> changes() {
     return Stream.of(
-        //           change                          refusal                    actual  detail says
+        // change, rejection reason, actual value, part of the message
         Arguments.of(add("/"), Refusal.ROOT, -1, "root"),
         Arguments.of(sequential("/"), Refusal.ROOT, -1, "root"),
         Arguments.of(add("/a"), Refusal.NODE_EXISTS, 2, "/a exists"),
@@ -74,7 +74,7 @@ class RefusalTest {
     assertEquals(actual, refused.actual());
     assertTrue(refused.detail().contains(detail), refused.detail());
 
-    // After changes that would have gone through, it takes them all with it.
+    // The rejection also undoes the transaction's earlier changes.
     Reply.Refused third = world.refused(why, put("/new", ""), data("/a/b", "y"), change);
     assertEquals(2, third.index());
   }
@@ -83,7 +83,7 @@ class RefusalTest {
     Path b = path("/a/b");
     Path x = path("/x");
     return Stream.of(
-        //           guard                            refusal, or none          actual
+        // guard, rejection reason or null, actual value
         Arguments.of(new Guard.Exists(b), null, 0),
         Arguments.of(new Guard.Exists(Path.ROOT), null, 0),
         Arguments.of(new Guard.Exists(x), Refusal.NO_NODE, -1),
@@ -180,7 +180,7 @@ class RefusalTest {
     assertThrows(IllegalArgumentException.class, () -> ensure("/a", new Life.Ephemeral(7)));
   }
 
-  /** The numbers are in snapshots and on the wire. */
+  /** The numbers are stored in snapshots and sent between nodes. */
   @Test
   void numbersAreForEver() {
     assertEquals(List.of(1, 2, 3, 4), numbers(Event.Type.values(), Event.Type::number));
@@ -188,7 +188,7 @@ class RefusalTest {
     assertEquals(List.of(1, 2, 3), numbers(Feature.values(), Feature::number));
     List<Integer> refusals = numbers(Refusal.values(), Refusal::number);
     Set<Integer> distinct = new HashSet<>(refusals);
-    assertEquals(refusals.size(), distinct.size(), "two refusals share a number");
+    assertEquals(refusals.size(), distinct.size(), "two reasons share a number");
     assertEquals(1, Refusal.NODE_EXISTS.number());
     assertEquals(16, Refusal.PATH_TOO_LONG.number());
   }

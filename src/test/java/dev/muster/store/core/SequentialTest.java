@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
-/** Names that the state completes, numbered as ZooKeeper numbers them. */
+/** Checks that sequential nodes are numbered as in ZooKeeper. */
 class SequentialTest {
 
   @Test
@@ -98,7 +98,7 @@ class SequentialTest {
     return done.outcomes().get(0).path().toString();
   }
 
-  /** A state where {@code /q} has had that many children. */
+  /** Returns a state in which {@code count} children have been created under {@code /q}. */
   private static State childrenCreated(int count) {
     Stat stat = new Stat(1, 0, 1, 0, 1, 0, 1, 0, 0, count, Life.persistent());
     Node q = Node.leaf(Bytes.EMPTY, TreePMap.empty(), stat);

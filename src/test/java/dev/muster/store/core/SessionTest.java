@@ -21,7 +21,7 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
-/** Sessions and what they own. */
+/** Tests sessions and their ephemeral nodes. */
 class SessionTest {
 
   @Test
@@ -94,7 +94,7 @@ class SessionTest {
     assertEquals(
         List.of(revision + " DELETED /d/m", revision + " DELETED /d/a", revision + " DELETED /d/z"),
         world.events(),
-        "in the order asked for, each session's by path");
+        "ordered by the command's session list, then by path");
     assertEquals(revision, world.revision());
     assertEquals(revision, world.stat("/d").childrenRevision());
     assertEquals(List.of("/", "/d", "/kept"), world.paths());

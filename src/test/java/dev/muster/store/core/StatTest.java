@@ -20,13 +20,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a node's stat says after each kind of change; ZooKeeper's clients rely on all of it. */
+/** Checks a node's stat after each kind of change. ZooKeeper clients rely on every field. */
 class StatTest {
 
   /**
-   * One line a scenario. {@code /a} and {@code /a/b} are made by revision 1 at time 10; the change
-   * is revision 2 at time 20. A stat reads: created, modified, children and subtree revision;
-   * version, attributes version, children created.
+   * Revision 1 creates {@code /a} and {@code /a/b} at time 10, and the change is revision 2 at time
+   * 20. The expected stat lists the created, modified, children and subtree revisions, followed by
+   * the version, the attributes version and the number of children created.
    */
   static Stream<Arguments> scenarios() {
     return Stream.of(
@@ -73,7 +73,7 @@ class StatTest {
                 stat.version(),
                 stat.attributesVersion(),
                 stat.childrenCreated()));
-    // Times go with their revisions: 0 at the beginning, 10 for the first, 20 for the second.
+    // Each revision's time is ten times its number.
     assertEquals(stat.createdRevision() * 10, stat.createdMillis());
     assertEquals(stat.modifiedRevision() * 10, stat.modifiedMillis());
     assertEquals(stat.childrenRevision() * 10, stat.childrenMillis());

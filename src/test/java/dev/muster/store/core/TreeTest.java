@@ -19,7 +19,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePMap;
 
-/** Kinds of nodes, deletions, events and the data budget. */
+/** Tests node lifetimes, deletions, events and the data budget. */
 class TreeTest {
 
   @Test
@@ -27,7 +27,7 @@ class TreeTest {
     World world = new World();
     world.done(add("/a", ttl(5_000)));
     world.done(put("/a", "x", Map.of("k", "v")), put("/b", "y"));
-    assertEquals(ttl(5_000), world.stat("/a").life(), "the life of a node never changes");
+    assertEquals(ttl(5_000), world.stat("/a").life(), "a node's lifetime never changes");
     assertEquals(Life.persistent(), world.stat("/b").life());
     assertEquals(List.of("2 DATA_CHANGED /a", "2 CREATED /b"), world.events());
   }
@@ -38,7 +38,7 @@ class TreeTest {
     world.done(add("/a", "kept"));
     Reply.Done done = world.done(ensure("/a/b/c", Life.container()));
     assertEquals(List.of("2 CREATED /a/b", "2 CREATED /a/b/c"), world.events());
-    assertEquals(1, done.outcomes().size(), "one outcome for one change");
+    assertEquals(1, done.outcomes().size(), "one result per change");
     assertEquals(path("/a/b/c"), done.outcomes().get(0).path());
     assertSame(world.stat("/a/b/c"), done.outcomes().get(0).stat());
     assertEquals(Life.persistent(), world.stat("/a").life());
@@ -224,7 +224,7 @@ class TreeTest {
         deleting.events().stream().map(event -> event.path().name()).toList());
   }
 
-  /** A state with one node and so many children. */
+  /** Returns a state with one node that has the given number of children. */
   private static State large(String parent, int children) {
     Draft draft = new Draft(State.EMPTY);
     assertNull(add(parent).applyTo(draft));

@@ -7,10 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import dev.muster.simulation.Invariants;
 import java.util.List;
 
-/**
- * A state that commands are tried on, one entry each. What must hold of every state and every step
- * is checked on the way, so that a test says only what is special to it.
- */
+/** Applies commands to a state, one per entry, and checks the {@link Invariants} after each. */
 final class World {
   private State state;
   private Step last;
@@ -22,7 +19,7 @@ final class World {
     this(State.EMPTY);
   }
 
-  /** Goes on from a state that no command leads to quickly, such as a counter about to wrap. */
+  /** Starts from a state that would take long to reach, such as a counter about to wrap. */
   World(State state) {
     Proposer known = state.proposers().get("test");
     this.incarnation = known == null ? 1 : known.incarnation() + 1;
@@ -30,7 +27,7 @@ final class World {
     this.last = new Step(state, Proposer.Verdict.APPLIED, List.of(), List.of(), List.of());
   }
 
-  /** Sets the proposer's clock for what follows. */
+  /** Sets the proposer's clock for later commands. */
   World at(long millis) {
     clockMillis = millis;
     return this;
@@ -50,7 +47,7 @@ final class World {
     return apply(command).replies().get(0);
   }
 
-  /** Makes the changes in one transaction, which must succeed. */
+  /** Applies the changes in one transaction, and asserts that it succeeds. */
   Reply.Done done(Change... changes) {
     return done(new Command.Transact(List.of(), List.of(changes)));
   }
@@ -59,7 +56,9 @@ final class World {
     return assertInstanceOf(Reply.Done.class, run(command));
   }
 
-  /** Tries the changes in one transaction, which must be refused and leave everything as it was. */
+  /**
+   * Applies the changes in one transaction, and asserts that it is rejected and changes nothing.
+   */
   Reply.Refused refused(Refusal why, Change... changes) {
     return refused(why, new Command.Transact(List.of(), List.of(changes)));
   }
@@ -111,7 +110,7 @@ final class World {
   Node node(String path) {
     Node node = state.tree().find(Path.of(path));
     if (node == null) {
-      throw new AssertionError(path + " is not there");
+      throw new AssertionError(path + " does not exist");
     }
     return node;
   }
@@ -123,23 +122,21 @@ final class World {
   Session session(long id) {
     Session session = state.sessions().get(id);
     if (session == null) {
-      throw new AssertionError("session " + id + " is not there");
+      throw new AssertionError("session " + id + " does not exist");
     }
     return session;
   }
 
-  /** What happened in the last entry, as in {@code "3 CREATED /a"}. */
+  /** Returns the last entry's events, formatted like {@code "3 CREATED /a"}. */
   List<String> events() {
     return last.events().stream()
         .map(event -> event.revision() + " " + event.type() + " " + event.path())
         .toList();
   }
 
-  List<String> children(String path) {
-    return List.copyOf(node(path).children().keySet());
-  }
+  
 
-  /** The whole tree, parents before children. */
+  /** Returns all paths, parents before children. */
   List<String> paths() {
     return Invariants.paths(state.tree()).stream().map(Path::toString).toList();
   }

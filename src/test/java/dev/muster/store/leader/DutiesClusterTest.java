@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sessions and the lives of nodes on three nodes with real logs and sockets, in one process. */
+/** Tests session and node expiry on three nodes with real logs and sockets, in one process. */
 @Timeout(300)
 @Tag("extended")
 class DutiesClusterTest {
@@ -74,14 +74,14 @@ class DutiesClusterTest {
 
   @Test
   void whoIsHeardOfLivesAndWhoIsSilentEndsAlsoWhenTheLeaderLeaves() throws Exception {
-    if (!onlyTheSilentEnd(2_000)) { // as they should, if this machine stood still for so long
+    if (!onlyTheSilentEnd(2_000)) { // A pause of this machine can legitimately exceed the short TTL.
       members.values().forEach(Member::close);
       members.clear();
       assertTrue(onlyTheSilentEnd(10_000));
     }
   }
 
-  /** Returns false if somebody ends too early. */
+  /** Runs the scenario, and returns false if a session expires too early. */
   private boolean onlyTheSilentEnd(long ttlMillis) throws Exception {
     startThree(directory.resolve("ttl-" + ttlMillis));
     String leader = leader();
@@ -101,20 +101,20 @@ class DutiesClusterTest {
     }
     inTime &= isDone(follower, create("/ttl", new Life.Ttl(1_000)));
     Await.until(
-        "the silent session ends", () -> !follower.store.local().sessions().containsKey(2L));
-    Await.until("the ttl node ends", () -> !exists(follower, "/ttl"));
+        "the unrenewed session expires", () -> !follower.store.local().sessions().containsKey(2L));
+    Await.until("the TTL node expires", () -> !exists(follower, "/ttl"));
     assertFalse(exists(follower, "/e2"));
     inTime &= exists(follower, "/e1") && exists(follower, "/e3");
 
     members.remove(leader).close();
     Await.until(
-        "the session silent since before ends under the next leader",
+        "the next leader expires the other unrenewed session",
         () -> !follower.store.local().sessions().containsKey(3L));
     assertTrue(!leader.equals(leader()));
     inTime &= exists(follower, "/e1");
     alive.clear();
     Await.until(
-        "the last one ends when it falls silent",
+        "the last session expires once renewals stop",
         () -> follower.store.local().sessions().isEmpty());
     assertEquals(List.of(), halts);
     return inTime;

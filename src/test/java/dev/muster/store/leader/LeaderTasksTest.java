@@ -53,7 +53,7 @@ class LeaderTasksTest {
     assertEquals(List.of("begin", "tick 0"), first.calls);
     assertTrue(log.local().settings().has(Feature.BASELINE));
     assertEquals(
-        "n1 term 1", claimed().data().utf8().strip(), "an operator can read who does the duties");
+        "n1 term 1", claimed().data().utf8().strip(), "the claim names the leader");
     tick(leaderTasks, 250);
     assertEquals("tick 250", first.last());
   }
@@ -144,9 +144,9 @@ class LeaderTasksTest {
   void aClaimThatWasOvertakenIsMadeAgain() {
     one.slow();
     tick(leaderTasks, 0);
-    tick(others, 0); // n2's, agreed on before n1's
+    tick(others, 0); // n2's claim commits before n1's
     one.arrive();
-    tick(leaderTasks, 250); // refused
+    tick(leaderTasks, 250); // n1 sees its claim rejected
     tick(leaderTasks, 250);
     assertEquals(List.of("begin", "tick 0"), first.calls);
   }
@@ -169,7 +169,7 @@ class LeaderTasksTest {
     log.giveUp(UnavailableException.Outcome.UNKNOWN);
     tick(leaderTasks, 250);
     tick(leaderTasks, 250);
-    log.resume(); // both happen: the second is refused
+    log.resume(); // both claims are applied, and the second is rejected
     tick(leaderTasks, 250);
     tick(leaderTasks, 250);
     tick(leaderTasks, 250);

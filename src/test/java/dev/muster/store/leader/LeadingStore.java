@@ -18,8 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import org.pcollections.TreePMap;
 
 /**
- * One node's view of a cluster of which the test says who leads. Several of these share one {@link
- * LocalStore}, the log; what a node submits can be kept on its way, to arrive late.
+ * One node's view of a cluster whose leader the test chooses. Several of these share one {@link
+ * LocalStore} as their log. A node's commands can be delayed.
  */
 final class LeadingStore extends ForwardingStore {
   private record OnItsWay(Command command, CompletableFuture<Reply> reply) {}
@@ -40,7 +40,7 @@ final class LeadingStore extends ForwardingStore {
     this.leader = node;
   }
 
-  /** From now on what this node submits is on its way until {@link #arrive}. */
+  /** Delays this node's commands until {@link #arrive}. */
   void slow() {
     slow = true;
   }
@@ -52,7 +52,7 @@ final class LeadingStore extends ForwardingStore {
     }
   }
 
-  /** What has been on its way for longest arrives; the rest stays on its way. */
+  /** Delivers only the oldest delayed command. */
   void firstArrives() {
     OnItsWay first = late.remove();
     log.submit(first.command).thenAccept(first.reply::complete);
@@ -63,7 +63,7 @@ final class LeadingStore extends ForwardingStore {
     term = newTerm;
   }
 
-  /** A node of the tree, and all above it. */
+  /** Creates a node and its ancestors. */
   void put(String path) {
     done(
         new Command.Transact(
@@ -101,7 +101,7 @@ final class LeadingStore extends ForwardingStore {
 
   void done(Command command) {
     if (!(log.submitElsewhere(command) instanceof Reply.Done)) {
-      throw new AssertionError("refused: " + command);
+      throw new AssertionError("rejected: " + command);
     }
   }
 

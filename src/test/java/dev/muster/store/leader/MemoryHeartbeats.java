@@ -17,7 +17,9 @@ public final class MemoryHeartbeats implements Heartbeats {
     this(() -> {});
   }
 
-  /** For a store that lags: like the real relay, a renewal makes it catch up. */
+  /**
+   * Creates heartbeats for a lagging store, which each renewal makes catch up, as the relay does.
+   */
   public MemoryHeartbeats(Runnable catchUp) {
     this.catchUp = catchUp;
   }

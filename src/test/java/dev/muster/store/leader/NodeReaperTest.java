@@ -66,10 +66,10 @@ class NodeReaperTest {
     delete("/other/child");
     after(1);
     assertFalse(exists("/short/left"));
-    assertTrue(exists("/other"), "somebody may be about to fill it again");
-    assertTrue(exists("/short/empty"), "nobody has filled it yet");
+    assertTrue(exists("/other"), "an ordinary container gets a grace period");
+    assertTrue(exists("/short/empty"), "it is waiting for its first child");
     after(GRACE);
-    assertFalse(exists("/short/empty"), "nobody has filled it");
+    assertFalse(exists("/short/empty"), "it got no child within the grace period");
   }
 
   @Test
@@ -78,7 +78,7 @@ class NodeReaperTest {
     store.create("/left", new Life.Ttl(TTL));
     begin();
     after(TTL);
-    assertTrue(exists("/left"), "not before its time is over");
+    assertTrue(exists("/left"), "the TTL has not elapsed yet");
     set("/set");
     after(1);
     assertFalse(exists("/left"));
@@ -177,7 +177,7 @@ class NodeReaperTest {
     after(0);
     assertFalse(exists("/z"));
     store.create("/a", new Life.Ttl(TTL));
-    after(TTL + 1); // from the beginning again
+    after(TTL + 1); // the scan restarts from the beginning
     assertFalse(exists("/a"));
   }
 
@@ -190,10 +190,10 @@ class NodeReaperTest {
     reaper.end();
     begin();
     after(0);
-    assertEquals(2, store.submitted.size(), "one in each tenure");
-    store.firstArrives(); // refused
+    assertEquals(2, store.submitted.size(), "one command per term");
+    store.firstArrives(); // the earlier term's command is rejected
     after(0);
-    assertEquals(2, store.submitted.size(), "this tenure's own is still under way");
+    assertEquals(2, store.submitted.size(), "this term's command is still in flight");
     store.arrive();
     assertFalse(exists("/t"));
   }
@@ -206,7 +206,7 @@ class NodeReaperTest {
     after(TTL + 1);
     reaper.end();
     begin();
-    store.arrive(); // refused
+    store.arrive(); // the earlier term's command is rejected
     assertTrue(exists("/t"));
     after(0);
     assertFalse(exists("/t"));

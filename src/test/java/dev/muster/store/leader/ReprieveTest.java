@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Sessions that somebody wants to keep though they are silent. */
+/** Tests a policy that postpones the expiry of overdue sessions. */
 class ReprieveTest {
   private static final long TTL = 2_000;
   private static final long GRACE = 3_000;
@@ -25,7 +25,7 @@ class ReprieveTest {
   private final SessionExpiry expiry = new SessionExpiry(store, graces);
   private long now;
 
-  /** Gives everybody {@link #GRACE}. */
+  /** Extends every session by {@link #GRACE}. */
   private static final class Graces implements Reprieve {
     final List<Long> asked = new ArrayList<>();
     final List<Long> heard = new ArrayList<>();
@@ -79,7 +79,7 @@ class ReprieveTest {
     assertEquals(List.of(), graces.asked);
     run(GRACE);
     assertTrue(lives(1));
-    assertEquals(List.of(1L), graces.asked, "nobody is asked before the time is over");
+    assertEquals(List.of(1L), graces.asked, "the policy is not consulted during an extension");
     run(3 * STEP);
     assertFalse(lives(1));
     assertEquals(List.of(1L), graces.gone);
@@ -135,7 +135,7 @@ class ReprieveTest {
     assertEquals(1, expiry.known());
     expiry.end();
     expiry.heard(1);
-    assertEquals(0, expiry.known(), "whoever does not lead knows nobody");
+    assertEquals(0, expiry.known(), "a follower tracks no sessions");
   }
 
   @Test

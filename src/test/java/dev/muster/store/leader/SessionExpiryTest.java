@@ -90,13 +90,13 @@ class SessionExpiryTest {
     store.open(1, TTL);
     begin();
     run(TTL);
-    // Heard of just before the next tick: the clock of the last one is old.
+    // The heartbeat arrives just before the next tick, when the term's clock is most out of date.
     expiry.heard(1);
     long heardAt = now + LeaderTasks.TICK_COUNTED_MILLIS_MAX;
     while (lives(1)) {
       now += LeaderTasks.TICK_COUNTED_MILLIS_MAX;
       expiry.tick(now);
-      assertTrue(now < 10 * TTL, "a silent session ends");
+      assertTrue(now < 10 * TTL, "an unrenewed session expires");
     }
     assertTrue(now - heardAt > TTL, "ended after " + (now - heardAt) + " ms");
   }
@@ -177,9 +177,9 @@ class SessionExpiryTest {
     run(10 * TTL);
     assertEquals(0, store.closes().size());
     log.resume();
-    // What it was not heard of before the cut counts: not what came after it.
+    // Only the time before the partition counts toward the TTL.
     run(STEP);
-    assertTrue(lives(1), "heartbeats of that time are still under way");
+    assertTrue(lives(1), "heartbeats sent during the partition may still arrive");
     expiry.heard(1);
     run(TTL);
     assertTrue(lives(1));
@@ -207,14 +207,14 @@ class SessionExpiryTest {
     store.open(1, TTL);
     begin();
     log.stall();
-    run(2 * TTL); // asks, later in its time than anybody is to end in the next
+    run(2 * TTL); // Starts a quorum check at a time beyond the next term's deadlines.
     assertEquals(1, log.hanging());
     expiry.end();
     begin();
     log.resume();
     log.stall();
     run(2 * TTL);
-    assertEquals(1, log.hanging(), "it asks for itself");
+    assertEquals(1, log.hanging(), "the new term makes its own quorum check");
     assertEquals(0, store.closes().size());
     log.resume();
     run(TTL);
@@ -260,7 +260,7 @@ class SessionExpiryTest {
     assertEquals(
         10_000,
         store.closes().stream().mapToInt(close -> close.ids().size()).sum(),
-        "each is ended once");
+        "each session is closed once");
   }
 
   @Test
@@ -274,7 +274,7 @@ class SessionExpiryTest {
     assertEquals(Closings.UNDER_WAY_MAX, store.closes().size());
     expiry.end();
     begin();
-    store.arrive(); // all refused, and answered to the next tenure
+    store.arrive(); // All are rejected, and the replies arrive in the next term.
     assertEquals(3_000, log.local().sessions().size());
     store.slow();
     run(TTL + 3 * STEP);

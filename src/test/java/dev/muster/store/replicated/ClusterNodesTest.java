@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Two nodes with a ledger each; the first leads, is asked, and is all that its ledger knows of. */
+/** Two nodes with separate stores. The first is the leader and collects the reports. */
 @Timeout(60)
 class ClusterNodesTest {
   private final LocalStore store = new LocalStore();

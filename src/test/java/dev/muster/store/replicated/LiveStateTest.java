@@ -91,7 +91,7 @@ class LiveStateTest {
     futures.forEach(future -> future.cancel(false));
     assertEquals(0, live.waitingForRevision());
     live.publish(step(put(A)));
-    assertTrue(tasks.isEmpty(), "nobody is left to be woken");
+    assertTrue(tasks.isEmpty(), "no waiter remains");
   }
 
   @Test
@@ -126,7 +126,7 @@ class LiveStateTest {
     assertEquals(52, assertInstanceOf(Changes.Batch.class, absent.join()).upTo());
   }
 
-  /** Asks the live state and a log that forgets nothing; where both answer, they agree. */
+  /** Compares the live state's results with those of a log that never compacts. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
   void lookingAtTheTreeFirstChangesNoAnswer(long seed) {
@@ -154,9 +154,9 @@ class LiveStateTest {
           CompletableFuture<Changes> actual = live.changes(scope, asked, after);
           if (actual.isDone() && actual.join() instanceof Changes.Compacted) {
             assertTrue(after < log.oldest());
-            // What is absent, or deeper than the children, may look changed and not be.
+            // The tree can overestimate changes for missing nodes and for the CHILDREN scope.
             if (scope != Scope.CHILDREN && agreed.tree().find(asked) != null) {
-              assertTrue(expected.isDone(), "told to read again though nothing has changed");
+              assertTrue(expected.isDone(), "compacted although nothing has changed");
             }
           } else if (expected.isDone()) {
             assertEquals(expected.join(), actual.join());
@@ -209,8 +209,8 @@ class LiveStateTest {
   }
 
   /**
-   * A reader always waits for the very next revision, which comes at the same moment; and nothing
-   * comes later that could wake it instead.
+   * The reader always waits for the revision that is being published, and no later revision follows
+   * that could hide a lost wake-up.
    */
   @Test
   @Timeout(300)
@@ -219,7 +219,7 @@ class LiveStateTest {
     try {
       LiveState racing = new LiveState(new EventLog(threads), Runnable::run);
       int rounds = 20_000;
-      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10); // fewer on a busy machine
+      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10); // A busy machine runs fewer rounds.
       AtomicLong asked = new AtomicLong();
       Future<?> reader =
           threads.submit(

@@ -24,23 +24,20 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster of one process without a log, for tests of what stands on a ledger. Commands are
- * applied at once, one by one; futures complete on the executor given ({@code Runnable::run}: on
- * the calling thread, before the call returns), never under the lock. Faults are switched on and
- * off by the test:
+ * An in-memory store without a log, for tests. Commands are applied immediately and one at a time.
+ * Futures complete on the given executor, and never under the lock.
  *
- * <ul>
- *   <li>{@link #stall}: there is no quorum; submits and fresh reads hang until {@link #giveUp}
- *       fails them or {@link #resume} carries them out
- *   <li>{@link #holdBack}: this node lags; {@link #submitElsewhere} is another node's write, which
- *       this one sees after {@link #catchUp}
- * </ul>
+ * <p>{@link #stall} simulates a lost quorum: writes and linearizable reads block until {@link
+ * #giveUp} fails them or {@link #resume} applies them.
+ *
+ * <p>{@link #holdBack} simulates a lagging node: it sees new writes, such as those of {@link
+ * #submitElsewhere}, only after {@link #catchUp}.
  */
 public final class LocalStore implements ReplicatedStore, AutoCloseable {
-  /** A submitted command that hangs. Given up as UNKNOWN, it is still carried out later. */
+  /** A command that is waiting for a quorum. If it fails as UNKNOWN, it is still applied later. */
   private record Stalled(@Nullable Command command, CompletableFuture<Applied> reply) {}
 
-  /** What was agreed on and is not seen here yet; nobody waits for another node's step. */
+  /** A committed entry that this node has not applied. Another node's entry has no reply future. */
   private record HeldBack(Step step, @Nullable CompletableFuture<Applied> reply) {}
 
   private volatile CompletableFuture<?> checkRunnerWatch = CompletableFuture.completedFuture(null);
@@ -60,7 +57,7 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
   private final Deque<Stalled> stalledCommands = new ArrayDeque<>();
   private final Deque<HeldBack> heldBackSteps = new ArrayDeque<>();
 
-  /** On the calling thread, with the system's clock. */
+  /** Creates a store that uses the system clock and completes futures on the calling thread. */
   public LocalStore() {
     this(System::currentTimeMillis, Runnable::run);
   }
@@ -73,7 +70,7 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
     this.live = new LiveState(events, outsideLock);
   }
 
-  /** What completes must not run under the lock: it may call this ledger, or wait for who does. */
+  /** Defers completions until the lock is released, because their callbacks may call this store. */
   private void runOutsideLock(Runnable task) {
     if (Thread.holdsLock(lock)) {
       afterLock.add(task);
@@ -93,7 +90,6 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
     }
   }
 
-  // ---- the ledger
 
   @Override
   public CompletableFuture<Applied> propose(Command command) {
@@ -107,7 +103,7 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
     return outcome;
   }
 
-  /** Hangs, or applies; {@code command} is absent for a barrier. */
+  /** Applies a command, or queues it while stalled. A null command is a read barrier. */
   private void enter(@Nullable Command command, CompletableFuture<Applied> reply) {
     if (closed) {
       fail(reply, UnavailableException.Outcome.NOT_DONE);
@@ -213,24 +209,20 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
     return new Disk(1_000, 400);
   }
 
-  // ---- faults
+  // Fault injection
 
-  /** From now on submits and fresh reads hang. */
+  /** Blocks writes and linearizable reads from now on. */
   public void stall() {
     locked(() -> stalled = true);
   }
 
-  /** How many submits and fresh reads hang. */
   public int hanging() {
     synchronized (lock) {
       return (int) stalledCommands.stream().filter(entry -> !entry.reply.isDone()).count();
     }
   }
 
-  /**
-   * Fails what hangs. NOT_DONE is dropped; UNKNOWN is carried out by {@link #resume}, as a cluster
-   * may do.
-   */
+  /** Fails the blocked calls. With UNKNOWN, {@link #resume} still applies their commands. */
   public void giveUp(UnavailableException.Outcome outcome) {
     locked(
         () -> {
@@ -246,7 +238,7 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
         () -> reply.completeExceptionally(new UnavailableException(outcome, "no quorum")));
   }
 
-  /** There is a quorum again: carries out what hangs, in its order. */
+  /** Restores the quorum, and applies the blocked commands in order. */
   public void resume() {
     locked(
         () -> {
@@ -257,12 +249,12 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
         });
   }
 
-  /** From now on this node sees nothing new; submits are agreed on, but do not complete. */
+  /** Stops applying entries on this node. Writes are committed but do not complete. */
   public void holdBack() {
     locked(() -> heldBack = true);
   }
 
-  /** Sees all that was agreed meanwhile. */
+  /** Applies all entries that were held back. */
   public void catchUp() {
     locked(
         () -> {
@@ -274,7 +266,7 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
         });
   }
 
-  /** Another node's write: agreed when this returns, seen here unless held back. */
+  /** Commits a write from another node. This node applies it unless it is held back. */
   public Reply submitElsewhere(Command command) {
     Limits.check(command);
     List<Reply> replies = new ArrayList<>();
@@ -282,7 +274,7 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
     return replies.get(0);
   }
 
-  /** This node is given a snapshot of what was agreed, instead of the steps. */
+  /** Catches up by installing a snapshot instead of applying the entries. */
   public void restoreFromSnapshot() {
     locked(
         () -> {
@@ -293,14 +285,14 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
         });
   }
 
-  /** The state agreed on, seen by this node or not. */
+  /** Returns the committed state, which this node may not have applied yet. */
   public State agreed() {
     synchronized (lock) {
       return agreed;
     }
   }
 
-  /** Who waits here, for the tests of doors. */
+  /** Exposes the waiters to tests of protocol adapters. */
   public LiveState live() {
     return live;
   }

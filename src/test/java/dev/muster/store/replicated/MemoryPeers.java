@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Nodes that ask each other within one process, on the asker's thread. Messages are a matter of who
- * extends this; here they go nowhere.
+ * In-process peers that handle requests on the sender's thread. One-way messages are dropped,
+ * unless a subclass delivers them.
  */
 public class MemoryPeers implements Peers {
   private final String self;
@@ -22,29 +22,29 @@ public class MemoryPeers implements Peers {
   private final Map<Topic, Function<byte[], CompletableFuture<byte[]>>> handlers =
       new ConcurrentHashMap<>();
 
-  /** A node alone. */
+  /** Creates a node in a new network. */
   public MemoryPeers(String self) {
     this(self, new ConcurrentHashMap<>());
   }
 
-  /** One of several. */
+  /** Creates a node in an existing network. */
   public MemoryPeers(String self, Map<String, MemoryPeers> network) {
     this.self = self;
     this.network = network;
     network.put(self, this);
   }
 
-  /** Another node of the same network. */
+  /** Adds another node to this network. */
   public MemoryPeers join(String name) {
     return new MemoryPeers(name, network);
   }
 
-  /** It is gone, and nobody is in touch with it any more. */
+  /** Makes this node unreachable. */
   public void leave() {
     network.remove(self);
   }
 
-  /** It is there and answers nothing, or does again. */
+  /** Makes this node stay reachable but stop responding, or respond again. */
   public void hang(boolean on) {
     for (MemoryPeers each : network.values()) {
       if (on) {
@@ -84,7 +84,7 @@ public class MemoryPeers implements Peers {
     if (handler == null) {
       return unanswered(node, UnansweredException.Reason.NOT_UNDERSTOOD);
     }
-    // Whoever does not hang is waited for, however busy this machine is.
+    // Only hanging nodes time out, so that a busy machine cannot fail a test.
     CompletableFuture<byte[]> answer =
         hanging.contains(node)
             ? new CompletableFuture<byte[]>().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)

@@ -59,7 +59,7 @@ class StepsTest {
     unavailable(Outcome.UNKNOWN, first);
     unavailable(Outcome.NOT_DONE, second);
     unavailable(Outcome.NOT_DONE, third);
-    assertFalse(late.isDone(), "it has hardly waited: it has a try of its own");
+    assertFalse(late.isDone(), "a recently queued write gets its own attempt");
     store.resume();
     assertEquals(4, late.join());
     assertEquals(5, ask(5).join());
@@ -76,7 +76,7 @@ class StepsTest {
             PLACE,
             state -> {
               if (state.tree().find(PLACE) == null) {
-                throw new IllegalStateException("it is not there");
+                throw new IllegalStateException("the node does not exist");
               }
               return new Step.Tell<>(true);
             });

@@ -52,7 +52,7 @@ class TurnsTest {
         turns.run(
             PLACE,
             () -> {
-              throw new IllegalStateException("refused");
+              throw new IllegalStateException("rejected");
             });
     CompletableFuture<String> three = work("three", CompletableFuture.completedFuture("3"));
 

@@ -90,7 +90,7 @@ class SessionsTest {
                         TreePMap.empty(),
                         new Life.Ephemeral(opened.id()),
                         false)))));
-    Sessions.Closed closed = get(sessions.close(opened.id(), opened.secret()));
+    var closed = get(sessions.close(opened.id(), opened.secret()));
 
     assertEquals(store.local().revision(), closed.revision());
     assertNull(store.local().tree().find(path));

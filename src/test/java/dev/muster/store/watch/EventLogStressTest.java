@@ -24,9 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * One appends; others watch by revision, give up at random and come back. Nobody misses a thing.
- */
+/** Checks that watchers that randomly cancel and resume miss no event while one thread appends. */
 @Timeout(300)
 class EventLogStressTest {
   private static final int REVISIONS = 20_000;
@@ -86,7 +84,7 @@ class EventLogStressTest {
     assertEquals(0, log.parkedPaths());
   }
 
-  /** Revisions of up to three events at random paths; the last one touches every path. */
+  /** Generates revisions of up to three events at random paths. The last one touches every path. */
   private static List<Event> script(long seed) {
     Random random = new Random(seed);
     List<Event> all = new ArrayList<>();
@@ -139,7 +137,7 @@ class EventLogStressTest {
         throw new AssertionError(watcher + " after " + after, failed);
       }
       Changes.Batch batch = (Changes.Batch) changes;
-      assertTrue(batch.upTo() > after, "goes on");
+      assertTrue(batch.upTo() > after, "the watch advances");
       seen.addAll(batch.events());
       after = batch.upTo();
     }
@@ -147,14 +145,14 @@ class EventLogStressTest {
   }
 
   /**
-   * Each round is one revision and one waiter who registers at the same moment: the narrowest case
-   * of a lost wake-up, for nothing comes later that could wake the waiter instead.
+   * Each round races one append with one registration. No later append follows that could hide a
+   * lost wake-up.
    */
   @Test
   void noWakeUpIsLostBetweenLookingAndRegistering() throws Exception {
     EventLog log = new EventLog(completions);
     int rounds = 50_000;
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10); // fewer on a machine that is busy
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10); // A busy machine runs fewer rounds.
     ConcurrentLinkedQueue<Long> known = new ConcurrentLinkedQueue<>();
     Future<?> reader =
         threads.submit(
@@ -179,8 +177,8 @@ class EventLogStressTest {
   }
 
   /**
-   * Waiters ask for a revision of the future, so that earlier revisions take them out and they have
-   * to come back while the one they wait for may be appended.
+   * Waiters watch from future revisions, so earlier revisions wake them, and they must register
+   * again while their own revision may be appended.
    */
   @Test
   void noWakeUpIsLostWhileComingBack() throws Exception {
@@ -191,7 +189,7 @@ class EventLogStressTest {
     }
     for (long revision = 1; revision <= futures.size(); revision++) {
       log.append(revision, List.of(EventLogTest.event(revision, END)));
-      if (revision % 64 == 0) { // not so fast that they all come back to a finished history
+      if (revision % 64 == 0) { // Slows the appender, so that waiters register again while it is still running.
         futures.get((int) revision - 1).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
       }
     }
@@ -203,7 +201,7 @@ class EventLogStressTest {
     assertEquals(0, log.parkedPaths());
   }
 
-  /** The history is so short that readers are overtaken in the middle of it. */
+  /** The history is so short that it is compacted while readers search it. */
   @ParameterizedTest
   @ValueSource(longs = {4, 5})
   void whoIsOvertakenIsToldAndNeverMissesSilently(long seed) throws Exception {
@@ -225,9 +223,9 @@ class EventLogStressTest {
       assertTrue(log.events() <= 64);
     }
     log.append(REVISIONS + 1L, List.of(EventLogTest.event(REVISIONS + 1L, PATHS.get(0))));
-    // A restore has no events: nobody gets past one without being told, but past several at once.
+    // Every reader must see a compaction, but one may cover several restores.
     for (Future<Integer> reader : readers) {
-      assertTrue(reader.get(PATIENCE_SECONDS, TimeUnit.SECONDS) > 0, "told of a restore");
+      assertTrue(reader.get(PATIENCE_SECONDS, TimeUnit.SECONDS) > 0, "the reader saw a compaction");
     }
     assertTrue(neverReads.get(PATIENCE_SECONDS, TimeUnit.SECONDS) instanceof Changes.Compacted);
     assertTrue(log.changes(Scope.NODE, END, 0).join() instanceof Changes.Compacted);

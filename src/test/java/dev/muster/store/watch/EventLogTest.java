@@ -31,7 +31,7 @@ class EventLogTest {
   private static final Path OTHER = Path.of("/other");
   private static final List<Scope> SCOPES = List.of(Scope.values());
 
-  /** Tasks wait here until the test runs them: what happens in between can be seen. */
+  /** Holds executor tasks until the test runs them, so that it can inspect the state in between. */
   private final Deque<Runnable> tasks = new ArrayDeque<>();
 
   private final EventLog log = new EventLog(tasks::add);
@@ -59,7 +59,7 @@ class EventLogTest {
   }
 
   private static Changes now(CompletableFuture<Changes> future) {
-    assertTrue(future.isDone(), "has an answer");
+    assertTrue(future.isDone(), "the future has completed");
     return future.join();
   }
 
@@ -146,7 +146,7 @@ class EventLogTest {
   @Test
   void aRevisionOfTheFutureIsNotMissedWhileItsWaiterIsOut() {
     CompletableFuture<Changes> waiting = log.changes(Scope.NODE, A, 1);
-    append(log, 1, A); // takes the waiter out of the map; it comes back when the task runs
+    append(log, 1, A); // Removes the waiter, which registers again when the task runs.
     append(log, 2, A);
     runTasks();
     assertEquals(List.of(2L), revisions(now(waiting)));
@@ -231,7 +231,7 @@ class EventLogTest {
         .get(20, TimeUnit.SECONDS);
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
     while (log.parked() > 0 && System.nanoTime() < deadline) {
-      Thread.onSpinWait(); // a time-out's thread ends the future first, its entry right after
+      Thread.onSpinWait(); // The timeout thread completes the future just before it removes the waiter.
     }
     assertEquals(0, log.parked());
     assertEquals(0, log.parkedPaths());
@@ -261,7 +261,7 @@ class EventLogTest {
   void whoIsCancelledBeforeItIsFindableStaysOut() {
     Waiters waiters = new Waiters();
     Waiter waiter = waiters.admit(Scope.NODE, A, 0, 1);
-    waiter.cancel(false); // no entry yet that could be taken out
+    waiter.cancel(false); // The waiter is not registered yet.
     waiters.add(waiter);
     assertEquals(0, waiters.paths());
     assertEquals(0, waiters.size());
@@ -279,7 +279,7 @@ class EventLogTest {
     first.cancel(false);
     assertFalse(small.changes(Scope.NODE, C, 0).isDone());
     append(small, 1, C);
-    assertTrue(small.changes(Scope.NODE, C, 0).isDone(), "who need not wait is always answered");
+    assertTrue(small.changes(Scope.NODE, C, 0).isDone(), "the limit applies only to watches that must wait");
   }
 
   @Test

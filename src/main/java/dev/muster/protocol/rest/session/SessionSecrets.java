@@ -7,13 +7,13 @@ import dev.muster.store.session.SessionId;
 import io.vertx.ext.web.RoutingContext;
 import org.jspecify.annotations.Nullable;
 
-/** Session ids and secrets in requests. */
+/** Reads session ids and secrets from requests. */
 public final class SessionSecrets {
   public static final String HEADER = "Muster-Session-Secret";
 
   private SessionSecrets() {}
 
-  /** The secret that the request carries. */
+  /** Returns the request's session secret, or fails if the header is missing. */
   public static String of(RoutingContext context) {
     String secret = Headers.single(context, HEADER);
     if (secret == null) {
@@ -27,7 +27,7 @@ public final class SessionSecrets {
     return secret;
   }
 
-  /** A session's id. What cannot be one names no session that exists. */
+  /** Parses a session id. A malformed id is reported as an unknown session. */
   public static long id(@Nullable String text) {
     return SessionId.parse(text == null ? "" : text)
         .orElseThrow(

@@ -112,7 +112,7 @@ class ClusterResourceTest {
 
   @Test
   void setsTheDataBudget() {
-    // For one megabyte more than is there, but not for two: each node weighs more than its data.
+    // Fits one more 1 MiB node but not two, because each node has overhead beyond its data.
     int budget = (int) store.local().tree().root().subtreeBytes() + (2 << 20);
     try {
       set("{\"dataBudgetBytes\":" + budget + "}")

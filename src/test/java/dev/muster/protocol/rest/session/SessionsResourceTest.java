@@ -151,7 +151,7 @@ class SessionsResourceTest {
       CompletableFuture<Response> answer =
           CompletableFuture.supplyAsync(() -> json("{}").post(SESSIONS));
       Http.await(
-          "what hangs is given up",
+          "the pending write fails",
           () -> {
             store.giveUp(outcome);
             return answer.isDone();

@@ -262,7 +262,7 @@ class TreeResourceTest {
     return events;
   }
 
-  // ---- what bad input gets
+  // Invalid input
 
   @ParameterizedTest
   @ValueSource(strings = {"config", "history", "services", "muster"})
@@ -365,7 +365,6 @@ class TreeResourceTest {
     problem(raw("x").header("If-Match", "1").put(tree + "/x"), 400, "invalid-etag");
   }
 
-  // ---- helpers
 
   private Response put(String name, String data) {
     return raw(data).put(tree + name);
