@@ -63,8 +63,14 @@ public final class Errors {
     String stored = refused.detail();
     return switch (refused.why()) {
       case DATA_BUDGET -> stored.replace("the tree would weigh", "the data would grow to");
-      case TOO_MANY_SESSIONS, TOO_MANY_EPHEMERALS -> stored.replace("as many as it may", "which is the limit");
-      case SUBTREE_TOO_LARGE -> "The request would delete " + refused.actual() + " nodes, but the limit is " + Limits.SUBTREE_DELETE_NODES_MAX + ". Delete the subtree in parts.";
+      case TOO_MANY_SESSIONS, TOO_MANY_EPHEMERALS ->
+          stored.replace("as many as it may", "which is the limit");
+      case SUBTREE_TOO_LARGE ->
+          "The request would delete "
+              + refused.actual()
+              + " nodes, but the limit is "
+              + Limits.SUBTREE_DELETE_NODES_MAX
+              + ". Delete the subtree in parts.";
       default -> stored;
     };
   }

@@ -60,7 +60,8 @@ final class History {
       Long before = positions.putIfAbsent(id, position);
       assertEquals(position, before == null ? position : before, () -> id + " was applied twice");
       List<Reply> known = answers.putIfAbsent(id, step.replies());
-      assertEquals(known == null ? step.replies() : known, step.replies(), "replicas replied differently");
+      assertEquals(
+          known == null ? step.replies() : known, step.replies(), "replicas replied differently");
     }
     if (step.verdict() == Proposer.Verdict.REPEATED) {
       List<Reply> first = answers.get(id);
@@ -100,7 +101,8 @@ final class History {
         known == null ? bytes : known, bytes, () -> "replicas differ at " + state.applied());
     State read = read(bytes);
     Invariants.check(read);
-    assertEquals(state, read, () -> "the snapshot of entry " + state.applied() + " differs from the state");
+    assertEquals(
+        state, read, () -> "the snapshot of entry " + state.applied() + " differs from the state");
     return new Snapshot(Bytes.wrap(bytes), next);
   }
 

@@ -44,7 +44,8 @@ public final class Invariants {
               assertTrue(session.openedMillis() <= state.timeMillis(), "opened in the future");
             });
     for (Proposer proposer : state.proposers().values()) {
-      assertTrue(proposer.answers().size() <= Limits.ENTRIES_IN_FLIGHT_MAX, "too many retained replies");
+      assertTrue(
+          proposer.answers().size() <= Limits.ENTRIES_IN_FLIGHT_MAX, "too many retained replies");
       assertEquals(
           proposer.sequence(),
           proposer.answers().get(proposer.answers().size() - 1).sequence(),
@@ -72,7 +73,8 @@ public final class Invariants {
     }
     assertEquals(nodes, node.subtreeNodes(), () -> "nodes at and under " + path);
     assertEquals(bytes, node.subtreeBytes(), () -> "bytes at and under " + path);
-    assertTrue(stat.subtreeRevision() >= newestBelow, () -> path + " is older than its descendants");
+    assertTrue(
+        stat.subtreeRevision() >= newestBelow, () -> path + " is older than its descendants");
     assertTrue(stat.subtreeRevision() <= state.revision(), () -> path + " is from the future");
     assertTrue(
         stat.createdRevision() <= stat.modifiedRevision(),

@@ -72,7 +72,8 @@ final class SimulatedNode {
     }
     state = step.state();
     if (entry.proposer().equals(name) && entry.incarnation() == incarnation) {
-      assertNotEquals(Proposer.Verdict.STALE, step.verdict(), "an entry of the current incarnation");
+      assertNotEquals(
+          Proposer.Verdict.STALE, step.verdict(), "an entry of the current incarnation");
       if (step.verdict() != Proposer.Verdict.OUT_OF_ORDER) {
         inFlight.remove(entry.sequence());
       }

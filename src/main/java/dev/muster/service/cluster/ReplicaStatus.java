@@ -51,11 +51,11 @@ public class ReplicaStatus {
   }
 
   /** Returns whether this node knows a leader and has caught up with it. */
-public boolean isReady() {
-return store.status().ready();
-}
+  public boolean isReady() {
+    return store.status().ready();
+  }
 
-/** Returns whether the cluster was restored from a backup after a revision. */
+  /** Returns whether the cluster was restored from a backup after a revision. */
   public boolean wasRestoredAfter(long revision) {
     return revision < store.local().restoredRevision();
   }

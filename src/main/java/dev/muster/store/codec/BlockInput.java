@@ -60,6 +60,4 @@ final class BlockInput {
   private UnreadableException damaged(String what) {
     return new UnreadableException(source + " is damaged in block " + (blocks + 1) + ": " + what);
   }
-
-  
 }

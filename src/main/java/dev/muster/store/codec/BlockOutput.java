@@ -23,15 +23,13 @@ final class BlockOutput implements SnapshotWriter.Blocks {
   @Override
   public void accept(byte[] content, int length) throws IOException {
     ByteBuffer frame = ByteBuffer.allocate(FRAME_BYTES).putInt(length);
-crc.update(frame.array(), 0, Integer.BYTES);
-crc.update(content, 0, length);
-out.write(frame.putInt((int) crc.getValue()).array());
+    crc.update(frame.array(), 0, Integer.BYTES);
+    crc.update(content, 0, length);
+    out.write(frame.putInt((int) crc.getValue()).array());
     out.write(content, 0, length);
   }
 
   void end() throws IOException {
     accept(new byte[0], 0);
   }
-
-  
 }

@@ -118,7 +118,8 @@ public final class Draft {
         if (refused != null) {
           return refused;
         }
-        outcomes.remove(outcomes.size() - 1); // An Ensure has one result, however many nodes it creates.
+        outcomes.remove(
+            outcomes.size() - 1); // An Ensure has one result, however many nodes it creates.
       }
     }
     outcomes.add(path);
@@ -405,7 +406,6 @@ public final class Draft {
     }
     outcomes.add(Path.ROOT);
   }
-
 
   Reply.Done done() {
     List<Reply.Outcome> described = new ArrayList<>(outcomes.size());

@@ -59,8 +59,6 @@ public final class Limits {
   public static final int ENTRY_COMMANDS_MAX = 2_048;
   public static final int ENTRY_BYTES_MAX = 1 << 20;
 
-  
-
   private Limits() {}
 
   /**

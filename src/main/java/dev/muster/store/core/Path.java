@@ -62,7 +62,11 @@ public final class Path implements Comparable<Path> {
         end = text.length();
       }
       String segment = text.substring(start, end);
-      segments.add(end == text.length() ? segment : checkNotEmpty(segment)); // Only the last segment may be empty, as a sequential prefix.
+      segments.add(
+          end == text.length()
+              ? segment
+              : checkNotEmpty(
+                  segment)); // Only the last segment may be empty, as a sequential prefix.
       start = end + 1;
     }
     return new Path(text, List.copyOf(segments));

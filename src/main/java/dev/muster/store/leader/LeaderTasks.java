@@ -131,7 +131,9 @@ public final class LeaderTasks implements AutoCloseable {
   private static void guarded(Runnable task) {
     try {
       task.run();
-    } catch (Throwable unexpected) { // Catches Errors too, because an uncaught one would cancel the schedule.
+    } catch (
+        Throwable
+            unexpected) { // Catches Errors too, because an uncaught one would cancel the schedule.
       LOG.error("A leader task failed; retrying", unexpected);
     }
   }

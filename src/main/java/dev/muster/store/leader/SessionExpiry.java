@@ -309,7 +309,6 @@ public final class SessionExpiry implements LeaderTask {
     reprieve.gone(each.id);
   }
 
-
   private void endSilent(PSortedMap<Long, Session> living) {
     look(keptDue, DUE_LOOKED_AT_MAX, living);
     look(due, FOUND_SILENT_MAX, living);

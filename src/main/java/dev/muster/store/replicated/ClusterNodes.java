@@ -85,7 +85,6 @@ public final class ClusterNodes {
         List.of());
   }
 
-
   /**
    * The collected reports.
    *

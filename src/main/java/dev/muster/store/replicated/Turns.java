@@ -57,7 +57,9 @@ public final class Turns {
   /** Removes the finished write and returns the next one. */
   private @Nullable Turn<?> next(Path place) {
     Turn<?>[] first = new Turn<?>[1];
-    places.computeIfPresent(place, (path, queue) -> {
+    places.computeIfPresent(
+        place,
+        (path, queue) -> {
           queue.remove();
           first[0] = queue.peek();
           return queue.isEmpty() ? null : queue;

@@ -19,16 +19,13 @@ public final class UnansweredException extends RuntimeException {
     FAILED
   }
 
-  
   private final Reason reason;
 
   public UnansweredException(String node, Reason reason) {
     super("Node '" + node + "' did not respond: " + reason, null, false, false);
-    
+
     this.reason = reason;
   }
-
-  
 
   public Reason reason() {
     return reason;

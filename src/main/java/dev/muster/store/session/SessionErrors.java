@@ -12,6 +12,4 @@ public final class SessionErrors {
         ErrorCode.UNKNOWN_SESSION,
         "Session " + id + " does not exist or has ended. Open a new session.");
   }
-
-  
 }

@@ -44,8 +44,6 @@ public final class Sessions {
     }
   }
 
-  
-
   /**
    * Opens a session, which expires after its TTL without a heartbeat.
    *
@@ -57,7 +55,9 @@ public final class Sessions {
     PlainText.firstFault(owner)
         .ifPresent(
             fault -> {
-              throw new MusterException(ErrorCode.INVALID_FIELD, "Invalid owner: " + PlainText.describe(owner, fault) + ".");
+              throw new MusterException(
+                  ErrorCode.INVALID_FIELD,
+                  "Invalid owner: " + PlainText.describe(owner, fault) + ".");
             });
     return RetryLoop.repeat(
             OPEN_ATTEMPTS_MAX,
@@ -75,8 +75,8 @@ public final class Sessions {
     }
 
     Opened toOpened() {
-long revision = RejectedException.requireDone(reply).revision();
-return new Opened(open.id(), SessionSecret.format(open.secret()), open.ttlMillis(), revision);
+      long revision = RejectedException.requireDone(reply).revision();
+      return new Opened(open.id(), SessionSecret.format(open.secret()), open.ttlMillis(), revision);
     }
   }
 
@@ -126,7 +126,11 @@ return new Opened(open.id(), SessionSecret.format(open.secret()), open.ttlMillis
         .thenApply(
             session -> {
               if (!SessionSecret.matches(session, secret)) {
-                throw new MusterException(ErrorCode.INVALID_SECRET, "The secret does not match session " + SessionId.format(id) + ". Send the secret returned when the session was opened.");
+                throw new MusterException(
+                    ErrorCode.INVALID_SECRET,
+                    "The secret does not match session "
+                        + SessionId.format(id)
+                        + ". Send the secret returned when the session was opened.");
               }
               return session;
             });

@@ -36,8 +36,6 @@ public final class RawTree {
     this.store = store;
   }
 
-  
-
   /**
    * The result of a put.
    *
@@ -45,8 +43,6 @@ public final class RawTree {
    * @param revision the store revision after the write
    */
   public record Written(Path path, Stat stat, boolean created, long revision) {}
-
-  
 
   /**
    * Creates a node or sets its data. Writing identical data creates no revision.
@@ -59,7 +55,10 @@ public final class RawTree {
             ATTEMPTS_MAX,
             () -> attempt(wish),
             last -> last.reply instanceof Reply.Refused refused && helpsToTryAgain(wish, refused))
-        .thenApply(last -> written(wish, last.transact, last.before, RejectedException.requireDone(last.reply)));
+        .thenApply(
+            last ->
+                written(
+                    wish, last.transact, last.before, RejectedException.requireDone(last.reply)));
   }
 
   private record PutAttempt(@Nullable Node before, Command.Transact transact, Reply reply) {}

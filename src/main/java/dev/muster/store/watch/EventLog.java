@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * applies the log appends. It never waits for a reader, visits only the waiters that it wakes, and
  * never completes a future itself. Any thread may read.
  *
- * <b>No wake-up is lost.</b> The appender (1) publishes revision R, (2) removes the path's waiters
- * and (3) schedules their wake-up. A reader (a) registers at the path, (b) searches the history and
- * (c) moves from SEARCHING to PARKED. If 1 precedes b, the search finds R. Otherwise a precedes 2,
- * and the appender finds the waiter.
+ * <p><b>No wake-up is lost.</b> The appender (1) publishes revision R, (2) removes the path's
+ * waiters and (3) schedules their wake-up. A reader (a) registers at the path, (b) searches the
+ * history and (c) moves from SEARCHING to PARKED. If 1 precedes b, the search finds R. Otherwise a
+ * precedes 2, and the appender finds the waiter.
  *
  * <p>If both happen, the waiter's stage decides which thread completes it. A SEARCHING waiter is
  * only marked NOTIFIED, and its own thread registers and searches again. For a PARKED waiter, R is

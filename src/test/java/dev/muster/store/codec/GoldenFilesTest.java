@@ -267,11 +267,11 @@ class GoldenFilesTest {
     java.nio.file.Path file = FILES.resolve("constants.txt");
     String now = String.join("\n", numbers) + "\n";
     if (!Files.exists(file) || !now.equals(Files.readString(file))) {
-      candidate("constants.txt", now); // A new constant adds a line. Existing lines must not change.
+      candidate(
+          "constants.txt", now); // A new constant adds a line. Existing lines must not change.
     }
     assertTrue(
-        Files.exists(file),
-        () -> file + " is missing: review " + CANDIDATES + " and copy it");
+        Files.exists(file), () -> file + " is missing: review " + CANDIDATES + " and copy it");
     assertEquals(Files.readString(file), now);
   }
 
@@ -373,8 +373,7 @@ class GoldenFilesTest {
         candidate(name + ".hex", hex(written));
       }
       assertTrue(
-          Files.exists(file),
-          () -> file + " is missing: review " + CANDIDATES + " and copy it");
+          Files.exists(file), () -> file + " is missing: review " + CANDIDATES + " and copy it");
       return HexFormat.of().parseHex(Files.readString(file).replaceAll("\\s", ""));
     } catch (IOException failed) {
       return fail(failed);

@@ -122,10 +122,13 @@ class ApplyTest {
     assertEquals(new Reply.Done(1, outcomes("/a", 1, step)), step.replies().get(0));
     assertInstanceOf(Reply.Refused.class, step.replies().get(1));
     assertEquals(2, ((Reply.Done) step.replies().get(2)).revision());
-    assertEquals(new Reply.Done(2, List.of()), step.replies().get(3), "a command sees the earlier commands");
+    assertEquals(
+        new Reply.Done(2, List.of()), step.replies().get(3), "a command sees the earlier commands");
     assertNull(state.tree().find(Path.of("/b")));
     assertEquals(
-        List.of(1L, 2L), step.events().stream().map(Event::revision).toList(), "one revision per command");
+        List.of(1L, 2L),
+        step.events().stream().map(Event::revision).toList(),
+        "one revision per command");
   }
 
   private static List<Reply.Outcome> outcomes(String path, long revision, Step step) {

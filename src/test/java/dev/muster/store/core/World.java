@@ -134,8 +134,6 @@ final class World {
         .toList();
   }
 
-  
-
   /** Returns all paths, parents before children. */
   List<String> paths() {
     return Invariants.paths(state.tree()).stream().map(Path::toString).toList();

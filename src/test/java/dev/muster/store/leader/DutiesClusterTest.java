@@ -74,7 +74,8 @@ class DutiesClusterTest {
 
   @Test
   void whoIsHeardOfLivesAndWhoIsSilentEndsAlsoWhenTheLeaderLeaves() throws Exception {
-    if (!onlyTheSilentEnd(2_000)) { // A pause of this machine can legitimately exceed the short TTL.
+    if (!onlyTheSilentEnd(
+        2_000)) { // A pause of this machine can legitimately exceed the short TTL.
       members.values().forEach(Member::close);
       members.clear();
       assertTrue(onlyTheSilentEnd(10_000));

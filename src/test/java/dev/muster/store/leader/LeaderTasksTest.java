@@ -52,8 +52,7 @@ class LeaderTasksTest {
     tick(leaderTasks, 0);
     assertEquals(List.of("begin", "tick 0"), first.calls);
     assertTrue(log.local().settings().has(Feature.BASELINE));
-    assertEquals(
-        "n1 term 1", claimed().data().utf8().strip(), "the claim names the leader");
+    assertEquals("n1 term 1", claimed().data().utf8().strip(), "the claim names the leader");
     tick(leaderTasks, 250);
     assertEquals("tick 250", first.last());
   }

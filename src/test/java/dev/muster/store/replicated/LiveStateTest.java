@@ -219,7 +219,8 @@ class LiveStateTest {
     try {
       LiveState racing = new LiveState(new EventLog(threads), Runnable::run);
       int rounds = 20_000;
-      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10); // A busy machine runs fewer rounds.
+      long end =
+          System.nanoTime() + TimeUnit.SECONDS.toNanos(10); // A busy machine runs fewer rounds.
       AtomicLong asked = new AtomicLong();
       Future<?> reader =
           threads.submit(

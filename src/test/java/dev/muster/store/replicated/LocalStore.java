@@ -90,7 +90,6 @@ public final class LocalStore implements ReplicatedStore, AutoCloseable {
     }
   }
 
-
   @Override
   public CompletableFuture<Applied> propose(Command command) {
     Limits.check(command);

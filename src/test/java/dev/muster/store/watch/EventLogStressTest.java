@@ -152,7 +152,8 @@ class EventLogStressTest {
   void noWakeUpIsLostBetweenLookingAndRegistering() throws Exception {
     EventLog log = new EventLog(completions);
     int rounds = 50_000;
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10); // A busy machine runs fewer rounds.
+    long end =
+        System.nanoTime() + TimeUnit.SECONDS.toNanos(10); // A busy machine runs fewer rounds.
     ConcurrentLinkedQueue<Long> known = new ConcurrentLinkedQueue<>();
     Future<?> reader =
         threads.submit(
@@ -189,7 +190,8 @@ class EventLogStressTest {
     }
     for (long revision = 1; revision <= futures.size(); revision++) {
       log.append(revision, List.of(EventLogTest.event(revision, END)));
-      if (revision % 64 == 0) { // Slows the appender, so that waiters register again while it is still running.
+      if (revision % 64
+          == 0) { // Slows the appender, so that waiters register again while it is still running.
         futures.get((int) revision - 1).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
       }
     }

@@ -231,7 +231,9 @@ class EventLogTest {
         .get(20, TimeUnit.SECONDS);
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
     while (log.parked() > 0 && System.nanoTime() < deadline) {
-      Thread.onSpinWait(); // The timeout thread completes the future just before it removes the waiter.
+      Thread
+          .onSpinWait(); // The timeout thread completes the future just before it removes the
+                         // waiter.
     }
     assertEquals(0, log.parked());
     assertEquals(0, log.parkedPaths());
@@ -279,7 +281,9 @@ class EventLogTest {
     first.cancel(false);
     assertFalse(small.changes(Scope.NODE, C, 0).isDone());
     append(small, 1, C);
-    assertTrue(small.changes(Scope.NODE, C, 0).isDone(), "the limit applies only to watches that must wait");
+    assertTrue(
+        small.changes(Scope.NODE, C, 0).isDone(),
+        "the limit applies only to watches that must wait");
   }
 
   @Test

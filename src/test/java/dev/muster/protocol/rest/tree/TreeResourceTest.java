@@ -365,7 +365,6 @@ class TreeResourceTest {
     problem(raw("x").header("If-Match", "1").put(tree + "/x"), 400, "invalid-etag");
   }
 
-
   private Response put(String name, String data) {
     return raw(data).put(tree + name);
   }
