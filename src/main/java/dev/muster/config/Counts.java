@@ -20,7 +20,7 @@ public final class Counts<T> {
   }
 
   public T of(Node node) {
-    // Counters may recurse into this cache, which a Caffeine loader must not do.
+    // The function may recurse into this cache, which a Caffeine loader must not do.
     T count = cache.getIfPresent(node);
     if (count == null) {
       count = counter.apply(node);

@@ -42,7 +42,7 @@ import org.pcollections.TreePMap;
 public class Namespaces {
   public static final int DESCRIPTION_BYTES_MAX = 1_024;
 
-  /** More instances than this no namespace may have, whatever is asked for. */
+  /** The highest instance quota that a namespace can be given. */
   public static final long INSTANCES_MAX_MAX = 2_000_000;
 
   private static final String DESCRIPTION = "description";
@@ -54,15 +54,12 @@ public class Namespaces {
     this.store = store;
   }
 
-  // ---- reading
-
-  /** The newest revision that created or deleted one; 0 if there never was any. */
+  /** Returns the last revision that created or deleted a namespace, or 0 if none ever existed. */
   public static long listRevision(State state) {
     Node all = state.tree().find(ALL);
     return all == null ? 0 : all.stat().childrenRevision();
   }
 
-  /** What its maker wrote about a namespace, given its node. */
   public static String description(Node namespace) {
     return namespace.attributes().getOrDefault(DESCRIPTION, "");
   }
@@ -82,13 +79,13 @@ public class Namespaces {
     return enabled ? attributes.plus(APP_NAMED_LAYERS, "true") : attributes.minus(APP_NAMED_LAYERS);
   }
 
-  /** Some of a listing, in the order of names. */
+  /** A page of namespaces, sorted by name. */
   public record Page(List<Map.Entry<String, Node>> namespaces, boolean more) {}
 
   /**
-   * Up to {@code limit} namespaces after a name; {@code ""} for the first ones.
+   * Returns up to {@code limit} namespaces whose names pass the filter.
    *
-   * @param shown tells by its name whether one is of them
+   * @param afterName {@code ""} for the first page
    */
   public static Page page(State state, String afterName, int limit, Predicate<String> shown) {
     Node all = state.tree().find(ALL);
@@ -107,12 +104,10 @@ public class Namespaces {
     return new Page(found, false);
   }
 
-  // ---- writing
-
   /**
-   * What its maker wants of a namespace; what is absent stays, or is the default of a new one.
+   * The settings to change. A null field keeps its value, or has the default in a new namespace.
    *
-   * @param instancesMax how many instances its services may have in all
+   * @param instancesMax the maximum number of instances across all of the namespace's services
    */
   public record Wish(
       @Nullable String description,
@@ -140,12 +135,12 @@ public class Namespaces {
       }
     }
 
-    /** With nothing but a description. */
+    /** Returns an update that sets only the description. */
     public static Wish describedAs(String description) {
       return new Wish(description, Retention.Update.NONE, null, Quota.Wish.NONE);
     }
 
-    /** The attributes of a namespace that has these now. */
+    /** Returns a namespace's attributes after this update. */
     private PSortedMap<String, String> in(PSortedMap<String, String> before) {
       String text = description == null ? before.getOrDefault(DESCRIPTION, "") : description;
       PSortedMap<String, String> described =
@@ -159,13 +154,13 @@ public class Namespaces {
     }
   }
 
-  /** Creates a namespace, or gives one that exists this description. */
+  /** Creates a namespace, or sets the description of an existing one. */
   public CompletableFuture<Outcome> put(
       String name, String description, Precondition precondition) {
     return put(name, Wish.describedAs(description), precondition);
   }
 
-  /** Creates a namespace, or changes one that exists, as wished. */
+  /** Creates a namespace, or updates the settings of an existing one. */
   public CompletableFuture<Outcome> put(String name, Wish wish, Precondition precondition) {
     return Writes.run(store, state -> put(state, name, wish, precondition));
   }
@@ -195,7 +190,7 @@ public class Namespaces {
         } else if (foreign.stat().life() instanceof Life.Container
             && foreign.children().isEmpty()
             && foreign.data().length() == 0) {
-          // Curator makes one as soon as somebody looks for services that are not there yet.
+          // Curator creates an empty container as soon as a client queries a missing service.
           guards.add(new Guard.Unchanged(branch, state.revision()));
           changes.add(new Change.Delete(branch));
         } else {
@@ -222,13 +217,12 @@ public class Namespaces {
   }
 
   /**
-   * Deletes a namespace, with its schemas, histories and the keys of its secrets. Histories that
-   * are too many for one revision are removed by {@code HistoryReaper} afterwards; until they are
-   * gone, nobody sees them, and no namespace of that name is created.
+   * Deletes a namespace with its schemas, histories and data keys. If the histories are too large
+   * for one revision, {@code HistoryReaper} removes them afterwards. Until then they are hidden,
+   * and the name cannot be reused.
    *
-   * @param force with all that is in it, in one revision, as far as {@link
-   *     Limits#SUBTREE_DELETE_NODES_MAX} allows; else only an empty one, of whose items none can be
-   *     restored
+   * @param force whether to delete the contents too, up to {@link Limits#SUBTREE_DELETE_NODES_MAX}
+   *     nodes. Otherwise the namespace must be empty and have no restorable items
    */
   public CompletableFuture<Outcome> delete(String name, boolean force, Precondition precondition) {
     return Writes.run(store, state -> delete(state, name, force, precondition));
@@ -300,7 +294,7 @@ public class Namespaces {
     }
     for (Path branch : beside) {
       if (state.tree().find(branch) == null) {
-        guards.add(new Guard.Absent(branch)); // what comes meanwhile must not outlive it
+        guards.add(new Guard.Absent(branch)); // A concurrent write must not leave an orphan.
       } else {
         changes.add(new Change.DeleteSubtree(branch));
       }
@@ -309,7 +303,7 @@ public class Namespaces {
     return PlannedWrite.deletion(guards, changes);
   }
 
-  /** What was used a moment ago, and waits to be removed, is not in use. */
+  /** Counts the locks and other coordination objects, except empty ones that await removal. */
   private static long placesInUse(@Nullable Node namespace) {
     long inUse = 0;
     if (namespace != null) {
@@ -327,7 +321,7 @@ public class Namespaces {
     Path branch = coordination(name);
     Node node = state.tree().find(branch);
     if (node == null) {
-      guards.add(new Guard.Absent(branch)); // what comes meanwhile must not outlive it
+      guards.add(new Guard.Absent(branch)); // A concurrent write must not leave an orphan.
       return;
     }
     if (!force) {

@@ -5,21 +5,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Where contents are parsed: small ones at once, on whatever thread asks (an event loop perhaps),
- * larger ones by a worker.
+ * Parses small contents on the calling thread, which may be an event loop, and large ones on a
+ * worker.
  */
 public final class ParseExecutor {
   private ParseExecutor() {}
 
-  /** Whether so many bytes are too many for an event loop to parse. */
+  /** Returns whether this many bytes are too many to parse on an event loop. */
   public static boolean isLarge(long bytes) {
     return bytes > ConfigLimits.PARSED_AT_ONCE_BYTES_MAX;
   }
 
   /**
-   * Does a piece of work.
-   *
-   * @return completed when this returns, unless the work is large
+   * Runs the work on a worker if it is large. Otherwise the returned future is already complete.
    */
   public static <T> CompletableFuture<T> run(boolean large, Supplier<T> work) {
     if (large) {

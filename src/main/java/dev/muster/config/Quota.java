@@ -19,18 +19,18 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
 /**
- * How much configuration a namespace may hold, so that none takes the whole data budget. Instances
- * are not part of it: nobody disappears because somebody else published too much.
+ * Limits the configuration that a namespace may hold, so that no namespace uses up the data budget.
+ * Service instances do not count, so publishing too much never blocks a registration.
  *
- * @param itemsMax however many are created at once
- * @param bytesMax for items, their releases and schemas together, as they count against the data
- *     budget; once it is reached nothing more is published
+ * @param itemsMax the maximum number of items, which also holds for concurrent writes
+ * @param bytesMax the limit for items, releases, schemas, rollouts and change requests together,
+ *     measured like the data budget. Once it is reached, publishing fails
  */
 public record Quota(long itemsMax, long bytesMax) {
   private static final String ITEMS_MAX = "items-max";
   private static final String BYTES_MAX = "bytes-max";
 
-  /** What is wished; what is absent stays. */
+  /** A partial update. Null fields are left unchanged. */
   public record Wish(@Nullable Long itemsMax, @Nullable Long bytesMax) {
     public static final Wish NONE = new Wish(null, null);
 
@@ -43,7 +43,7 @@ public record Quota(long itemsMax, long bytesMax) {
       }
     }
 
-    /** Attributes with these, or with those that there were before. */
+    /** Adds the limits to a namespace's attributes, taking unset ones from {@code before}. */
     PSortedMap<String, String> in(
         PSortedMap<String, String> attributes, PSortedMap<String, String> before) {
       return with(with(attributes, before, ITEMS_MAX, itemsMax), before, BYTES_MAX, bytesMax);
@@ -59,9 +59,7 @@ public record Quota(long itemsMax, long bytesMax) {
     }
   }
 
-  /**
-   * That of a namespace, given its node; if none was set, the data budget is all that bounds it.
-   */
+  /** Reads the quota from a namespace's node. An unset limit has the highest possible value. */
   public static Quota of(Node namespace) {
     return new Quota(
         get(namespace, ITEMS_MAX, ConfigLimits.ITEMS_MAX),
@@ -73,7 +71,7 @@ public record Quota(long itemsMax, long bytesMax) {
     return value == null ? absent : Long.parseLong(value);
   }
 
-  /** What counts against {@link #bytesMax}. */
+  /** Returns the namespace's usage, which counts against {@link #bytesMax}. */
   public static long bytes(State state, String namespace) {
     long bytes = 0;
     for (Path branch : branches(namespace)) {
@@ -125,7 +123,7 @@ public record Quota(long itemsMax, long bytesMax) {
       State state, String namespace, int newItems, long itemsMax, List<Guard> guards) {
     Path path = NamespaceNodes.configs(namespace);
     Node configs = state.tree().find(path);
-    // The branch's own node and its folders are no items, but few: counting is seldom needed.
+    // The node count is an upper bound on the item count, so an exact count is rarely needed.
     long nodes = configs == null ? 1 : configs.subtreeNodes();
     long items =
         configs == null || nodes + newItems - 1 <= itemsMax ? nodes - 1 : Configs.count(configs);
@@ -138,7 +136,7 @@ public record Quota(long itemsMax, long bytesMax) {
           "It has %d items. Delete items or raise the quota.");
     }
     if (itemsMax < ConfigLimits.ITEMS_MAX) {
-      // Each item that others add meanwhile is a node more, at least.
+      // Each item that is created concurrently adds at least one node.
       guards.add(new Guard.Fewer(path, nodes + itemsMax - items - newItems + 1));
     }
   }

@@ -1,7 +1,10 @@
 /**
- * Configuration: namespaces, and items of content in them. Reads look at a {@link
- * dev.muster.store.core.State}; writes read, decide, and submit what holds only if nothing has
- * changed.
+ * Configuration management. This package has the limits and result types that its subpackages
+ * share.
+ *
+ * <p>{@code item}, {@code history}, {@code schema}, {@code rollout} and {@code review} define the
+ * stored layout and read it from a state. {@code change} builds on them to plan and submit writes,
+ * and {@code namespace}, {@code delivery} and {@code controller} build on {@code change}.
  */
 @NullMarked
 package dev.muster.config;

@@ -5,14 +5,14 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.Deque;
 
-/** What is decided through it is written after what somebody else does in between. */
+/** Wraps a store to simulate a concurrent write between planning a command and submitting it. */
 public final class OvertakenStore {
   private OvertakenStore() {}
 
   /**
-   * Creates a store in which other writes get ahead of each command.
+   * Returns the wrapped store.
    *
-   * @param inBetween one is taken, and done, before each command
+   * @param inBetween the concurrent writes; the next one runs before each submitted command
    */
   public static ReplicatedStore over(ReplicatedStore store, Deque<Runnable> inBetween) {
     return (ReplicatedStore)

@@ -63,7 +63,7 @@ class QuotaTest {
     assertInstanceOf(Outcome.Written.class, put("a/2", 1).join());
 
     full("itemsMax", put("a/3", 1).join());
-    assertInstanceOf(Outcome.Written.class, put("a/2", 2).join(), "it is there already");
+    assertInstanceOf(Outcome.Written.class, put("a/2", 2).join(), "replacing adds no item");
 
     configs.delete("n", "a/1", Publication.ANONYMOUS, ANY).join();
     assertInstanceOf(Outcome.Written.class, put("a/3", 1).join());
@@ -73,7 +73,7 @@ class QuotaTest {
   void whatIsFullIsEmptiedAndRaised() {
     allow(null, 100L * KIB);
     assertInstanceOf(Outcome.Written.class, put("large", 60 * KIB).join());
-    assertTrue(Quota.bytes(store.local(), "n") > 120 * KIB, "with its release");
+    assertTrue(Quota.bytes(store.local(), "n") > 120 * KIB, "the release counts too");
 
     full("bytesMax", put("small", 1).join());
     assertInstanceOf(
@@ -100,7 +100,7 @@ class QuotaTest {
     full("itemsMax", put("folder/last", 1).join());
   }
 
-  /** All decide by the same state, before any of them is applied. */
+  /** All writes are planned against the same state, before any of them is applied. */
   @Test
   void nobodyRacesPastIt() {
     allow(null, 50L * KIB);
@@ -112,7 +112,7 @@ class QuotaTest {
     store.resume();
 
     long written = writes.stream().filter(write -> write.join() instanceof Outcome.Written).count();
-    assertEquals(3, written, "each weighs 20 KiB with its release; the third one reaches it");
+    assertEquals(3, written, "each uses 20 KiB with its release, so the third reaches the quota");
     assertTrue(Quota.bytes(store.local(), "n") < 65 * KIB);
   }
 }

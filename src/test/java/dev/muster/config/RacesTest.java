@@ -47,8 +47,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What somebody else does between the look at a state and the write that is decided by it. Each
- * test fails without the guard that it is about.
+ * Runs a concurrent write between the planning of a write and its submission. Each test fails
+ * without the guard that it covers.
  */
 class RacesTest {
   private static final Precondition NONE = new Precondition.None();
@@ -69,7 +69,7 @@ class RacesTest {
     namespaces.put("n", "", NONE).join();
   }
 
-  /** Kafka, for one, keeps its topics' settings under {@code /config/topics}. */
+  /** Kafka, for example, stores its topic settings under {@code /config/topics}. */
   @ParameterizedTest
   @ValueSource(strings = {"/config/topics", "/services/topics"})
   void aNamespaceDoesNotTakeWhatAClientOfZooKeeperHas(String path) {
@@ -80,7 +80,7 @@ class RacesTest {
         refused.toString().contains(path + " belongs to a ZooKeeper client"), refused::toString);
   }
 
-  /** A program that looks for services before there is a namespace leaves such a node. */
+  /** Curator leaves such a node when it queries services before the namespace exists. */
   @Test
   void anEmptyContainerIsInNoNamespacesWay() {
     Path services = NamespaceNodes.services("prod");
@@ -115,7 +115,7 @@ class RacesTest {
     }
   }
 
-  /** Nobody publishes for all what somebody else has put there a moment ago. */
+  /** A promotion must not publish a canary that was replaced a moment ago. */
   @Test
   void whatIsPromotedIsWhatWasSeen() {
     put(configs, "x", "1");
@@ -131,7 +131,7 @@ class RacesTest {
 
   @AfterEach
   void close() {
-    assertEquals(0, inBetween.size(), "all of it was done");
+    assertEquals(0, inBetween.size(), "every concurrent write ran");
     store.close();
   }
 
@@ -204,7 +204,7 @@ class RacesTest {
     assertEquals("2", item("x").data().utf8());
     assertEquals(Map.of("l", "new"), ItemMetadata.of(item("x").attributes()).labels());
     Releases.Release newest = Releases.find(store.local(), "n", "x", 3);
-    assertEquals(Map.of("l", "new"), newest.metadata().labels(), "so says its release");
+    assertEquals(Map.of("l", "new"), newest.metadata().labels(), "the release has the labels too");
   }
 
   @Test
@@ -228,12 +228,12 @@ class RacesTest {
     assertEquals("2", Releases.find(store.local(), "n", "x", 3).content().utf8());
   }
 
-  /** Contents as a whole do not wait for each other: the second is written at once. */
+  /** Full replacements do not conflict, so the second one needs no retry. */
   @Test
   void aContentDoesNotMindAnotherContent() {
     put(configs, "x", "1");
     inBetween.add(() -> put(configs, "x", "2"));
-    inBetween.add(() -> {}); // would be done before another attempt
+    inBetween.add(() -> {}); // A retry would consume this entry.
     put(slowConfigs, "x", "3");
     assertEquals(1, inBetween.size());
     inBetween.clear();
@@ -245,7 +245,12 @@ class RacesTest {
     inBetween.add(() -> schema(schemas, "a", Schemas.Scope.PREFIX));
     Outcome first = put(slowConfigs, "a/x.yaml", "port: 70000\n");
     assertEquals(ErrorCode.SCHEMA_VIOLATION, reason(first));
-    inBetween.add(() -> schema(schemas, "b/x.yaml", Schemas.Scope.ITEM)); // not the first schema
+    inBetween.add(
+        () ->
+            schema(
+                schemas,
+                "b/x.yaml",
+                Schemas.Scope.ITEM)); // This time the namespace already has a schema.
     Outcome second = put(slowConfigs, "b/x.yaml", "port: 70000\n");
     assertEquals(ErrorCode.SCHEMA_VIOLATION, reason(second));
     assertNull(item("a/x.yaml"));

@@ -54,7 +54,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of secrets: no node has one in clear, whatever is done with it. */
+/** Checks that no operation stores a secret in plain text. */
 class SecretItemsTest {
   private static final Precondition.None ANY = new Precondition.None();
   private static final String PASSWORD = "hunter2-hunter2";
@@ -72,7 +72,8 @@ class SecretItemsTest {
 
   @AfterEach
   void close() {
-    assertFalse(holds(store.local().tree().root(), PASSWORD), "a node has it in clear");
+    assertFalse(
+        holds(store.local().tree().root(), PASSWORD), "a node holds the secret in plain text");
     store.close();
   }
 
@@ -105,7 +106,7 @@ class SecretItemsTest {
     return secrets.open(store.local(), "n", item, kept.data()).utf8();
   }
 
-  /** What is sealed would be told as it is kept. */
+  /** Otherwise the canary's ciphertext would be served as plain content. */
   @Test
   void aRolloutThatWasAskedForASecretIsNotBegunOnceItIsNone() {
     putSecret("db.yaml", "password: " + PASSWORD);
@@ -147,7 +148,7 @@ class SecretItemsTest {
     assertThrows(
         CompletionException.class,
         () -> put(configs, "db.yaml", "password: none", secret(false)),
-        "whoever may not know it does not have the next one published in clear");
+        "clearing the secret flag requires the reveal permission");
     put(configs.revealing(), "db.yaml", "password: none", secret(false));
     assertFalse(Content.of(Configs.find(store.local(), "n", "db.yaml")).isSealed());
     assertTrue(Releases.find(store.local(), "n", "db.yaml", 1).held().isSealed());
@@ -166,7 +167,7 @@ class SecretItemsTest {
     put(configs, "db.yaml", "password: changeme", MetadataChange.NONE);
     putSecret("db.yaml", "password: " + PASSWORD);
     configs.rollback("n", "db.yaml", 1, Publication.ANONYMOUS, ANY).join();
-    assertEquals("password: changeme", told("db.yaml"), "is secret now, whatever it was");
+    assertEquals("password: changeme", told("db.yaml"), "a plain release is restored as a secret");
     configs.delete("n", "db.yaml", Publication.ANONYMOUS, ANY).join();
     configs.rollback("n", "db.yaml", 2, Publication.ANONYMOUS, ANY).join();
     assertEquals("password: " + PASSWORD, told("db.yaml"));
@@ -219,7 +220,7 @@ class SecretItemsTest {
         Outcome.Effect.UNCHANGED,
         put(configs.revealing(), "db.yaml", "password: " + PASSWORD, MetadataChange.NONE).effect());
 
-    // Nor by schemas that only a right guess satisfies.
+    // A schema that only the right guess satisfies must not disclose the secret either.
     Bytes schema = Bytes.utf8("{\"properties\":{\"password\":{\"const\":\"guess\"}}}");
     Outcome outcome =
         new SchemaWriter(store).put("n", "db.yaml", Schemas.Scope.ITEM, schema, false, ANY).join();
@@ -264,7 +265,7 @@ class SecretItemsTest {
     }
   }
 
-  /** It may be far away, and who asks be an event loop. */
+  /** The master key may be in a remote service, and the caller may be on an event loop. */
   @Test
   void aWorkerWaitsForTheMasterKey() {
     putSecret("db.yaml", "password: " + PASSWORD);
@@ -290,7 +291,7 @@ class SecretItemsTest {
           }
         };
     ItemWriter again = new ItemWriter(store, new Secrets(far));
-    put(again, "db.yaml", "password: " + PASSWORD, secret(null)); // which it was before
+    put(again, "db.yaml", "password: " + PASSWORD, secret(null)); // The deleted item was secret.
   }
 
   @Test

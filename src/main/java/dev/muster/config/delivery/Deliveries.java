@@ -131,8 +131,8 @@ public final class Deliveries {
   }
 
   /**
-   * Returns the failures of one revision that still stand, sorted by client name. Reads only the
-   * records of clients that have reported one.
+   * Returns the clients whose latest report on a revision is a failure, sorted by name. Reads only
+   * the records of clients that have reported a failure.
    */
   public static List<DeliveryRecord> failures(
       State state, String namespace, String item, long revision) {
@@ -218,8 +218,6 @@ public final class Deliveries {
     return pages.stat().createdRevision() > namespace.stat().createdRevision();
   }
 
-  // ---- pages
-
   /** Encodes records as a page. */
   static String page(Collection<DeliveryRecord> words) {
     StringBuilder text = new StringBuilder();
@@ -246,9 +244,7 @@ public final class Deliveries {
     return recipients;
   }
 
-  /**
-   * @param known the client's records by revision, most recently received last
-   */
+  /** Merges a record into a client's records, which are ordered with the most recent last. */
   private static void add(DeliveryRecord record, Map<Long, DeliveryRecord> known) {
     DeliveryRecord before = known.get(record.revision);
     if (before == null) {

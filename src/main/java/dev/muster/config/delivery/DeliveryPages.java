@@ -42,7 +42,9 @@ final class DeliveryPages {
 
   private DeliveryPages() {}
 
-  /** Builds the write for an item's records. Rejected if the item is missing or the quota full. */
+  /**
+   * Plans the write of an item's records. Rejects it if the item is missing or the quota is full.
+   */
   static PlannedWrite add(
       State state,
       long capacityBytes,

@@ -129,7 +129,9 @@ public final class DeliveryRecorder implements AutoCloseable {
   private record Recipient(Item item, String client) {}
 
   /**
-   * @param told completes with the write's outcome; null if no caller waits
+   * A queued record.
+   *
+   * @param told completes with the write's result; null if no caller waits
    */
   private record Line(DeliveryRecord word, @Nullable CompletableFuture<Outcome> told) {}
 
@@ -354,11 +356,11 @@ public final class DeliveryRecorder implements AutoCloseable {
     List<DeliveryRecord> words = lines.stream().map(Line::word).toList();
     var unused =
         CompletableFuture.completedFuture(words)
-            .thenCompose(said -> Writes.run(store, state -> add(state, item, said)))
+            .thenCompose(said -> Writes.run(store, state -> planWrite(state, item, said)))
             .whenComplete((outcome, failure) -> written(item, lines, outcome, failure));
   }
 
-  private PlannedWrite add(State state, Item item, List<DeliveryRecord> words) {
+  private PlannedWrite planWrite(State state, Item item, List<DeliveryRecord> words) {
     return DeliveryPages.add(
         state,
         store.capacityBytes(),

@@ -25,7 +25,7 @@ public final class Watchlist {
   /** The revision of an item that does not exist, or that the client does not have. */
   public static final long ABSENT = 0;
 
-  /** An item without the characters of its path. */
+  /** The memory of one entry, excluding the characters of its path. */
   private static final long ITEM_BYTES = 56;
 
   private final String[] paths;

@@ -29,7 +29,7 @@ public final class EvictingStore extends ForwardingStore {
   private final AtomicLong publishingBytes = new AtomicLong();
 
   /**
-   * Decorates a ledger.
+   * Wraps a store.
    *
    * @param executor runs the scans of all histories
    */

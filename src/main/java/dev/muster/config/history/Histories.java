@@ -14,7 +14,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
-/** Lists and purges the item histories of a namespace. */
+/** Lists the item histories of a namespace. */
 public final class Histories {
   private Histories() {}
 

@@ -61,7 +61,6 @@ final class HistoryEviction {
     this.executor = executor;
   }
 
-  /** Returns how many histories this node has removed or shortened. */
   long evictions() {
     return evictions.get();
   }

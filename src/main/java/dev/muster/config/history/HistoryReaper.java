@@ -58,7 +58,9 @@ public final class HistoryReaper implements LeaderTask {
   private long tidyRevision;
 
   /**
-   * @param clockMillis the clock that entries are stamped with
+   * Creates the task.
+   *
+   * @param clockMillis the clock that log entries are stamped with
    */
   public HistoryReaper(ReplicatedStore store, LongSupplier clockMillis) {
     this.store = store;
@@ -95,8 +97,6 @@ public final class HistoryReaper implements LeaderTask {
       nextPassMillis = tenureMillis + PAUSE_MILLIS;
     }
   }
-
-  // ---- deleted namespaces
 
   private void dropRemains(State state, Node all) {
     long revision = state.tree().subtreeRevision(NamespaceNodes.ALL);
@@ -136,8 +136,6 @@ public final class HistoryReaper implements LeaderTask {
     }
     return new Command.Transact(guards, changes);
   }
-
-  // ---- existing namespaces
 
   private void goOnAt(String nextNamespace, String nextHistory) {
     namespace = nextNamespace;

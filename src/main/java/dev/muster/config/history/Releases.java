@@ -97,8 +97,6 @@ public final class Releases {
   /** A page of releases, newest first. */
   public record Page(List<Release> releases, boolean more) {}
 
-  // ---- paths
-
   public static Path of(String namespace) {
     return ALL.child(namespace);
   }
@@ -108,15 +106,13 @@ public final class Releases {
   }
 
   static long numberOf(String name) {
-    return Long.parseLong(name.substring(PREFIX.length())) + 1; // the tree counts from 0
+    return Long.parseLong(name.substring(PREFIX.length())) + 1; // Sequential node names start at 0.
   }
 
   private static String name(long number) {
     // Must match the tree's sequential names in every locale.
     return PREFIX + String.format(Locale.ROOT, "%010d", number - 1);
   }
-
-  // ---- reading
 
   /** Returns the release, or null if it never existed or is no longer retained. */
   public static @Nullable Release find(State state, String namespace, String item, long number) {
@@ -135,7 +131,7 @@ public final class Releases {
     return null;
   }
 
-  /** Up to {@code limit} releases below a number, newest first. */
+  /** Returns up to {@code limit} releases below a number, newest first. */
   public static Page page(State state, String namespace, String item, long below, int limit) {
     List<Release> found = new ArrayList<>();
     for (Release release : newestFirst(state, namespace, item)) {
@@ -174,8 +170,6 @@ public final class Releases {
     Collections.reverse(releases);
     return releases;
   }
-
-  // ---- writing
 
   /** Appends the changes that record a deletion and prune old releases. */
   public static void addDeletion(

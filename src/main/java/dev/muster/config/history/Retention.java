@@ -102,8 +102,6 @@ public record Retention(int releasesMax, int days, int deletedDays) {
     return text == null ? otherwise : Integer.parseInt(text);
   }
 
-  // ---- pruning
-
   /** Returns the names of the releases to prune when a new one is added. */
   List<String> droppedBy(Releases.Action action, int contentBytes, Node history, long nowMillis) {
     int kept = history.children().size() + 1;

@@ -32,7 +32,7 @@ public final class ConfigPages {
    * @param limit the maximum number of items
    * @param bytesMax the maximum total content size; the first item always fits
    * @param wanted an additional filter on the items that match the prefix
-   * @param work the scan limit, which can make a page short or even empty
+   * @param work can make a page short or even empty
    */
   public record Selection(
       String namespace,

@@ -21,7 +21,7 @@ import org.pcollections.TreePMap;
 public interface Edit {
 
   /**
-   * Computes the edited item.
+   * Computes the item's new version.
    *
    * @param item null if it does not exist
    * @throws Refused if the edit cannot be applied

@@ -51,7 +51,9 @@ public final class Publisher {
   private final ContentValidator checks;
 
   /**
-   * @param reveals see {@link ItemWriter#revealing}
+   * Creates a publisher.
+   *
+   * @param reveals whether the caller has the reveal permission; see {@link ItemWriter#revealing}
    */
   public Publisher(ReplicatedStore store, Secrets secrets, boolean reveals) {
     this(store, secrets, reveals, new ContentValidator());
@@ -81,7 +83,7 @@ public final class Publisher {
       Publication publication,
       Precondition precondition) {}
 
-  /** See {@link ItemWriter#fault}. */
+  /** Validates an item, as described for {@link ItemWriter#fault}. */
   public @Nullable Refused fault(
       State state, String namespace, String item, Content content, ItemMetadata metadata) {
     checkLimits(namespace, item, content, metadata);
@@ -91,7 +93,7 @@ public final class Publisher {
         : checkParsed(state, item, Schemas.covering(state, namespace, item), content);
   }
 
-  /** See {@link ItemWriter#validateImported}. */
+  /** Validates an imported item, as described for {@link ItemWriter#validateImported}. */
   @Nullable Refused validateImported(
       State state, String namespace, String item, Content content, ItemMetadata metadata) {
     checkLimits(namespace, item, content, metadata);
@@ -122,7 +124,7 @@ public final class Publisher {
       String namespace, String item, Content content, ItemMetadata metadata) {
     content.checked();
     metadata.checked();
-    Releases.of(namespace, item); // rejects a name that is too long for its history
+    Releases.of(namespace, item); // Rejects a name that is too long for a history path.
   }
 
   /** Encrypts an empty value and discards the result, to test the keys. */
@@ -143,7 +145,7 @@ public final class Publisher {
       Publication publication,
       Precondition precondition) {
     Path path = Configs.path(namespace, item);
-    Releases.of(namespace, item); // rejects a name that is too long for its history
+    Releases.of(namespace, item); // Rejects a name that is too long for a history path.
     Request request = new Request(namespace, item, path, edit, publication, precondition);
     return Writes.runAsync(store, edit.attemptsMax(), state -> decide(state, request));
   }
@@ -197,7 +199,7 @@ public final class Publisher {
       try {
         held = read(state, request.namespace, request.item, item);
       } catch (SecretException unreadable) {
-        return false; // it can still be replaced
+        return false; // A secret that cannot be decrypted can still be replaced.
       }
     }
     return held.equals(content);
@@ -276,7 +278,8 @@ public final class Publisher {
             ? clear.holding(
                 sealed(state, request.namespace, request.item, clear.content(), guards, changes))
             : clear;
-    if (Rollouts.find(state, request.namespace, request.item) != null) { // Publishing ends it.
+    if (Rollouts.find(state, request.namespace, request.item)
+        != null) { // Publishing ends the rollout.
       changes.add(new Change.DeleteSubtree(Rollouts.of(request.namespace, request.item)));
     }
     changes.addAll(request.edit.changes());
@@ -296,7 +299,7 @@ public final class Publisher {
         request.edit.backing(state));
   }
 
-  /** Appends the changes that write a validated edition and its release. */
+  /** Appends the changes that write a validated version and its release. */
   public static void add(
       State state, Path path, Edition edition, Publication publication, List<Change> changes) {
     Releases.add(
@@ -315,7 +318,7 @@ public final class Publisher {
             : new Change.Put(path, edition.content().data(), attributes));
   }
 
-  /** Returns the guards on the state that the edition depends on. */
+  /** Returns the guards on the state that the new version depends on. */
   private static List<Guard> guards(
       State state, Request request, Edition edition, @Nullable Node node, @Nullable Node item) {
     List<Guard> guards = new ArrayList<>(request.edit.guards());

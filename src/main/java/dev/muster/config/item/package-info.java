@@ -1,4 +1,4 @@
-/** Configuration items and how they are published. */
+/** The stored form of configuration items: paths, content and metadata. */
 @NullMarked
 package dev.muster.config.item;
 

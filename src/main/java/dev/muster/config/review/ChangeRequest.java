@@ -121,7 +121,7 @@ public record ChangeRequest(
     }
 
     /** Returns this change without its content and metadata. */
-    private Item ended() {
+    private Item withoutContent() {
       return new Item(name, isDeletion, null, ItemMetadata.NONE, base, plan);
     }
 
@@ -136,13 +136,15 @@ public record ChangeRequest(
           RolloutPlan.find(attributes));
     }
 
-    /** Whether the item has changed or become secret, so that the request needs a rebase. */
+    /**
+     * Returns whether the item has changed or become secret, so that the request needs a rebase.
+     */
     public boolean moved(State state, String namespace) {
       return Configs.revision(state, Configs.path(namespace, name)) != base
           || becameSecret(state, namespace);
     }
 
-    /** Whether the content is stored in plain text although the item is now secret. */
+    /** Returns whether the content is stored in plain text although the item is now secret. */
     public boolean becameSecret(State state, String namespace) {
       return content != null && !content.isSealed() && Releases.wasSecret(state, namespace, name);
     }
@@ -153,24 +155,18 @@ public record ChangeRequest(
     approvals = Collections.unmodifiableSortedMap(new TreeMap<>(approvals));
   }
 
-  // ---- paths
-
-  /** The path of a namespace's requests. */
   public static Path of(String namespace) {
     return ALL.child(namespace);
   }
 
-  /** The path of one request. */
   public static Path of(String namespace, long number) {
     return of(namespace).child(name(number));
   }
 
-  /** The node name, padded so that names sort by number. */
+  /** Returns the node name, padded so that names sort by number. */
   static String name(long number) {
     return PREFIX + String.format(Locale.ROOT, "%010d", number);
   }
-
-  // ---- reading
 
   /** Returns the request, or null if it does not exist or has expired. */
   public static @Nullable ChangeRequest find(State state, String namespace, long number) {
@@ -178,7 +174,7 @@ public record ChangeRequest(
     return node == null ? null : read(name(number), node);
   }
 
-  /** Whether a tree node holds the plain text of a requested item that has become secret. */
+  /** Returns whether a node holds the plain text of a requested item that has become secret. */
   public static boolean holdsSecret(State state, Path path, Node node) {
     return path.depth() == ALL.depth() + 3
         && path.isAtOrUnder(ALL)
@@ -200,7 +196,7 @@ public record ChangeRequest(
         makers.add(each.substring(MADE_BY.length()));
       }
     }
-    String ended = attributes.containsKey(REJECTED) ? REJECTED : attributes.get(ENDED);
+    String stored = attributes.containsKey(REJECTED) ? REJECTED : attributes.get(ENDED);
     return new ChangeRequest(
         Long.parseLong(name.substring(PREFIX.length())),
         Long.parseLong(attributes.getOrDefault(VERSION, "1")),
@@ -208,7 +204,7 @@ public record ChangeRequest(
         Releases.publication(node),
         approvals,
         Long.parseLong(attributes.getOrDefault(AT, "0")),
-        ended == null ? null : End.valueOf(ended.toUpperCase(Locale.ROOT)),
+        stored == null ? null : End.valueOf(stored.toUpperCase(Locale.ROOT)),
         attributes.getOrDefault(MISSED, ""),
         node);
   }
@@ -225,12 +221,12 @@ public record ChangeRequest(
     return ReviewComment.readAll(node);
   }
 
-  /** {@code open}, {@code scheduled}, {@code published}, {@code rejected} or {@code withdrawn}. */
+  /** Returns the state as the API shows it, such as {@code open} or {@code rejected}. */
   public String state() {
     return ended != null ? ended.text() : atMillis == 0 ? "open" : "scheduled";
   }
 
-  /** The error for a caller that expected another version. */
+  /** Returns the error for a caller that expected another version. */
   public Refused versionConflict(long seen) {
     return new Refused(
         ErrorCode.CHANGE_REQUEST_CHANGED,
@@ -239,9 +235,7 @@ public record ChangeRequest(
         version);
   }
 
-  // ---- state transitions
-
-  /** The attributes of a new version, without approvals. */
+  /** Returns the attributes of a new version, which has no approvals. */
   static PSortedMap<String, String> made(
       long version, Set<String> makers, Publication publication) {
     Limits.atMost(
@@ -257,7 +251,9 @@ public record ChangeRequest(
     return attributes;
   }
 
-  /** The attributes of the next version. Earlier editors stay, since their changes may remain. */
+  /**
+   * Returns the next version's attributes. Earlier editors stay, since their changes may remain.
+   */
   PSortedMap<String, String> revised(String by, Publication publication) {
     Set<String> all = new TreeSet<>(makers);
     all.add(by);
@@ -276,19 +272,21 @@ public record ChangeRequest(
     return node.attributes().minus(MISSED).plus(AT, Long.toString(millis));
   }
 
-  PSortedMap<String, String> missed(String why) {
+  PSortedMap<String, String> withScheduleFailure(String why) {
     return node.attributes().minus(AT).plus(MISSED, why);
   }
 
-  /** The changes that close the request and drop its contents to free the quota. */
-  List<Change> ended(String namespace, End how) {
+  /** Returns the changes that close the request and drop its contents to free the quota. */
+  List<Change> close(String namespace, End how) {
     Path path = of(namespace, number);
     List<Change> changes = new ArrayList<>();
     for (Item item : items()) {
       if (item.content != null) {
         changes.add(
             new Change.Put(
-                path.child(Segments.of(item.name)), Bytes.EMPTY, item.ended().attributes()));
+                path.child(Segments.of(item.name)),
+                Bytes.EMPTY,
+                item.withoutContent().attributes()));
       }
     }
     // Older members cannot parse "rejected". They read the request as withdrawn, and so never

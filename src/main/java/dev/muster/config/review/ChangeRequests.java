@@ -47,7 +47,7 @@ import org.pcollections.PSortedMap;
  */
 @Singleton
 public class ChangeRequests {
-  /** The audit action. */
+  /** The audit action of a scheduled publication. */
   static final String PUBLISH = "change-request.publish";
 
   private final ReplicatedStore store;
@@ -61,7 +61,7 @@ public class ChangeRequests {
     this.contents = new RequestContents(publisher);
   }
 
-  /** Creates the service without a master key. */
+  /** Creates an instance without master keys. */
   ChangeRequests(ReplicatedStore store) {
     this(store, new Secrets(MasterKeys.NONE));
   }
@@ -116,14 +116,12 @@ public class ChangeRequests {
   /** A page of requests, newest first. */
   public record Page(List<ChangeRequest> requests, boolean more) {}
 
-  /** The audit subject of a request: its API path. */
+  /** Returns the audit subject of a request, which is its API path. */
   public static String subject(String namespace, long number) {
     return "namespaces/" + namespace + "/change-requests/" + number;
   }
 
-  // ---- reading
-
-  /** Up to {@code limit} requests below a number, newest first. */
+  /** Returns up to {@code limit} requests below a number, newest first. */
   public static Page page(State state, String namespace, long below, boolean openOnly, int limit) {
     Node all = state.tree().find(ChangeRequest.of(namespace));
     List<ChangeRequest> found = new ArrayList<>();
@@ -180,8 +178,6 @@ public class ChangeRequests {
   public @Nullable Refused fault(State state, String namespace, Item item) {
     return contents.fault(state, namespace, item);
   }
-
-  // ---- creating and editing
 
   /**
    * Creates a request. Fails if a content is invalid or the namespace is full.
@@ -259,8 +255,6 @@ public class ChangeRequests {
     return submit(number, all, changes);
   }
 
-  // ---- rebasing, withdrawing and publishing
-
   /**
    * Bases a request on the current revisions of its items, and resets its approvals if any item
    * changed. The actor does not become one of its editors.
@@ -298,7 +292,7 @@ public class ChangeRequests {
             submit(
                 number,
                 List.of(unchanged(namespace, request)),
-                request.ended(namespace, End.WITHDRAWN)));
+                request.close(namespace, End.WITHDRAWN)));
   }
 
   /**
@@ -345,8 +339,6 @@ public class ChangeRequests {
         });
   }
 
-  // ---- shared with reviews and scheduled publication
-
   /** Runs an operation on an open request, retrying on conflicts. */
   CompletableFuture<Outcome> change(
       String namespace,
@@ -384,7 +376,7 @@ public class ChangeRequests {
         ChangeRequest.of(namespace, request.number()), request.node().stat().subtreeRevision());
   }
 
-  /** Submits a transaction whose last change is to the request's node. */
+  /** Plans a transaction whose last change is to the request's node. */
   static PlannedWrite submit(long number, List<Guard> guards, List<Change> changes) {
     return new PlannedWrite(
         guards,
@@ -397,7 +389,7 @@ public class ChangeRequests {
   }
 
   /**
-   * Builds the transaction that publishes a request, or returns why it cannot be published.
+   * Plans the transaction that publishes a request, or throws why it cannot be published.
    *
    * @param fences additional guards
    * @param audit the audit records to write with it
@@ -415,7 +407,7 @@ public class ChangeRequests {
     Refused.throwIfPresent(fault(state, namespace, request));
     new JointPublication(publisher, state, namespace, request, guards, changes).add();
     changes.addAll(audit);
-    changes.addAll(request.ended(namespace, End.PUBLISHED));
+    changes.addAll(request.close(namespace, End.PUBLISHED));
     return submit(request.number(), guards, changes).withBacking(backing);
   }
 }

@@ -81,7 +81,7 @@ public class ChangeReviews {
         actor,
         (state, request) -> {
           checkReviewer(request, version, actor, "reject");
-          List<Change> changes = new ArrayList<>(request.ended(namespace, End.REJECTED));
+          List<Change> changes = new ArrayList<>(request.close(namespace, End.REJECTED));
           changes.add(
               new Change.SetData(
                   ChangeRequest.of(namespace, number),

@@ -141,8 +141,6 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
     return null;
   }
 
-  // ---- enforcement
-
   /** How a write was authorized. */
   public enum Backing {
     /** A direct write. */
@@ -179,11 +177,12 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
   }
 
   private static @Nullable Refused refusal(State state, String namespace, Backing backing) {
-    Node node = NamespaceNodes.find(state, namespace); // absent while it is being created
+    Node node =
+        NamespaceNodes.find(state, namespace); // The node is absent while it is being created.
     return node == null ? null : of(node).refusal(namespace, backing);
   }
 
-  /** A rollout's steps count as approved while it has as many approvals as the rule requires. */
+  /** Treats a rollout's steps as approved while it has as many approvals as the rule requires. */
   public static Backing backing(State state, String namespace, RolloutPlan plan) {
     Node node = NamespaceNodes.find(state, namespace);
     return node != null && plan.approvals() >= of(node).approvals()
@@ -203,7 +202,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
     return backing == Backing.FORCED ? null : frozen(namespace, System.currentTimeMillis());
   }
 
-  /** Whether the change only pauses, halts or aborts a rollout. */
+  /** Returns whether the change only pauses, halts or aborts a rollout. */
   private static boolean holdsBack(State state, Change change) {
     if (!(change instanceof Change.SetAttributes set)) {
       return change instanceof Change.DeleteSubtree;
@@ -214,7 +213,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
     return plan.pace() == RolloutPlan.Pace.HALTED || (before != null && plan.isPauseOf(before));
   }
 
-  /** Guards against a change of the namespace's rule. */
+  /** Returns a guard that the namespace's rule is unchanged. */
   public static Guard unchanged(State state, String namespace) {
     Path path = NamespaceNodes.path(namespace);
     Node node = state.tree().find(path);
@@ -223,7 +222,7 @@ public record ChangeRule(int approvals, List<Freeze> freezes) {
         : new Guard.Modified(path, node.stat().modifiedRevision());
   }
 
-  /** The namespaces whose items a transaction changes, for all clients or for some. */
+  /** Returns the namespaces whose items a transaction changes, for all clients or for a canary. */
   private static Set<String> changed(State state, List<Change> changes) {
     Set<String> namespaces = new TreeSet<>();
     for (Change change : changes) {

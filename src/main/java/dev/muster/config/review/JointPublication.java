@@ -38,10 +38,7 @@ final class JointPublication {
   private final List<Guard> guards;
   private final List<Change> changes;
 
-  /**
-   * @param guards receives the guards of the transaction
-   * @param changes receives its changes
-   */
+  /** Creates a builder that appends to {@code guards} and {@code changes}. */
   JointPublication(
       Publisher publisher,
       State state,
@@ -53,7 +50,7 @@ final class JointPublication {
     this.state = state;
     this.namespace = namespace;
     this.items = new ArrayList<>(request.items());
-    Collections.reverse(items); // children before their folder
+    Collections.reverse(items); // Children must be deleted before their folder.
     String message = request.publication().message();
     this.publication =
         new Publication(
@@ -109,7 +106,7 @@ final class JointPublication {
     if (node != null
         && node.data().equals(content.data())
         && node.attributes().equals(edition.attributes())) {
-      return; // unchanged, so no new release
+      return; // An unchanged item gets no new release.
     }
     if (path.depth() > 3) {
       // A deletion in this transaction may have removed the folder.

@@ -60,7 +60,9 @@ final class RequestContents {
         Map.of("item", item));
   }
 
-  /** A rollout keeps the item's metadata, so both must agree on whether the content is secret. */
+  /**
+   * Checks that the content and the item agree on being secret, as a rollout keeps the metadata.
+   */
   private static @Nullable Refused faultOfSeal(State state, String namespace, Item item) {
     Node present = Configs.find(state, namespace, item.name());
     Content content = item.content();
@@ -76,9 +78,9 @@ final class RequestContents {
   private @Nullable Refused faultOfContent(State state, String namespace, Item item) {
     Content content = item.content();
     if (item.plan() != null && Configs.find(state, namespace, item.name()) == null) {
-      return Refused.unknownItem(namespace, item.name()); // a rollout needs a stable version
+      return Refused.unknownItem(namespace, item.name()); // A rollout needs a published version.
     }
-    return content == null || content.isSealed() // validated before it was encrypted
+    return content == null || content.isSealed() // A secret was validated before it was encrypted.
         ? null
         : publisher.fault(state, namespace, item.name(), content, item.metadata());
   }

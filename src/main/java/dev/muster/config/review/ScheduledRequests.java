@@ -61,8 +61,10 @@ public final class ScheduledRequests implements LeaderTask {
   private List<Scheduled> all = List.of();
 
   /**
-   * @param clockMillis the wall clock
-   * @param monotonicMillis a monotonic clock
+   * Creates the task.
+   *
+   * @param clockMillis the wall clock, which schedules are compared with
+   * @param monotonicMillis detects jumps of the wall clock
    */
   public ScheduledRequests(
       ReplicatedStore store,
@@ -173,7 +175,8 @@ public final class ScheduledRequests implements LeaderTask {
       Scheduled due, ChangeRequest request, String why, Guard fence) {
     List<Change> changes = new ArrayList<>(Outbox.failed(act(due, request, Map.of("why", why))));
     changes.add(
-        new Change.SetAttributes(ChangeRequest.of(due.namespace, due.number), request.missed(why)));
+        new Change.SetAttributes(
+            ChangeRequest.of(due.namespace, due.number), request.withScheduleFailure(why)));
     return ChangeRequests.submit(
         due.number, List.of(fence, ChangeRequests.unchanged(due.namespace, request)), changes);
   }
@@ -185,7 +188,8 @@ public final class ScheduledRequests implements LeaderTask {
         List.of(fence, ChangeRequests.unchanged(due.namespace, request)),
         List.of(
             new Change.SetAttributes(
-                ChangeRequest.of(due.namespace, due.number), request.missed("no space"))));
+                ChangeRequest.of(due.namespace, due.number),
+                request.withScheduleFailure("no space"))));
   }
 
   /** Runs the operation unless the request was rescheduled. */
@@ -204,7 +208,7 @@ public final class ScheduledRequests implements LeaderTask {
         });
   }
 
-  /** The audit event of a scheduled publication. */
+  /** Returns the audit event of a scheduled publication. */
   private static Act act(Scheduled due, ChangeRequest request, Map<String, String> more) {
     Map<String, String> facts = new HashMap<>(more);
     facts.put("scheduled", Instant.ofEpochMilli(due.atMillis).toString());

@@ -3,24 +3,23 @@ package dev.muster.config.review;
 import java.util.function.LongSupplier;
 
 /**
- * The time of day for what must not happen early. A clock that was set forward, or that went wrong,
- * is believed only once it has stayed so for a while; one that was set back is believed at once.
- * Used by one thread.
+ * A wall clock for actions that must not happen early. It follows a forward jump only after the
+ * jump has persisted for a minute, and a backward jump immediately. Not thread-safe.
  */
 final class StableClock {
-  /** After which a jump forward is believed. */
+  /** How long a forward jump must persist before it is accepted. */
   static final long DOUBTED_MILLIS = 60_000;
 
-  /** What a clock gains between two looks without having jumped. */
+  /** The most that the wall clock can gain between two readings without counting as a jump. */
   private static final long GAINED_MILLIS_MAX = 500;
 
   private final LongSupplier clockMillis;
   private final LongSupplier monotonicMillis;
 
-  /** By how much the clock that is believed is ahead of the monotonic one. */
+  /** The accepted offset of the wall clock from the monotonic clock. */
   private long aheadMillis;
 
-  /** Since when the clock says otherwise; -1 if it does not. */
+  /** The monotonic time at which a pending jump was first seen, or -1 if there is none. */
   private long doubtedSince = -1;
 
   StableClock(LongSupplier clockMillis, LongSupplier monotonicMillis) {
@@ -28,7 +27,7 @@ final class StableClock {
     this.monotonicMillis = monotonicMillis;
   }
 
-  /** Believes the clock as it is now. */
+  /** Accepts the wall clock's current time. */
   void begin() {
     aheadMillis = clockMillis.getAsLong() - monotonicMillis.getAsLong();
     doubtedSince = -1;

@@ -1,4 +1,4 @@
-/** Change requests, approvals and freeze windows. */
+/** The stored form of change requests, and the approvals and freezes that a namespace requires. */
 @NullMarked
 package dev.muster.config.review;
 

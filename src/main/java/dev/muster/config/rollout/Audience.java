@@ -134,11 +134,9 @@ public record Audience(
           MessageDigest.getInstance("SHA-256").digest(Bytes.utf8(seed + " " + client).array());
       return (int) Long.remainderUnsigned(ByteBuffer.wrap(hash).getLong(), ALL);
     } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible); // every Java platform has it
+      throw new IllegalStateException(impossible); // Every Java platform has SHA-256.
     }
   }
-
-  // ---- as attributes
 
   static Audience of(PSortedMap<String, String> attributes) {
     return new Audience(

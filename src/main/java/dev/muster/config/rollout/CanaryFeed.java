@@ -135,7 +135,7 @@ public final class CanaryFeed implements Feed {
     for (String name : names) {
       Node item = Configs.find(state, namespace, name);
       if (item == null || item.stat().modifiedRevision() > after) {
-        continue; // the item's own event comes first
+        continue; // The item's own event must be sent first.
       }
       Node shown = Rollouts.select(state, namespace, name, item, asker);
       Long revision = shown.stat().modifiedRevision();

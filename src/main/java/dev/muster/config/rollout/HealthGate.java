@@ -9,7 +9,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges a canary by the health of the service instances that run it. This protects clients that
+ * Assesses a canary by the health of the service instances that run it. This protects clients that
  * cannot report a failure.
  */
 public final class HealthGate {

@@ -67,7 +67,7 @@ public record RolloutPlan(
     return new RolloutPlan(other, steps, failuresMax, service, pace, why, approvals);
   }
 
-  /** Returns a copy with another pace. A long reason is truncated. */
+  /** Returns a copy with another status. A long reason is truncated. */
   public RolloutPlan at(Pace other, String reason) {
     String shortened = DisplayText.oneLine(reason, ConfigLimits.ROLLOUT_WHY_CHARS_MAX);
     return new RolloutPlan(audience, steps, failuresMax, service, other, shortened, approvals);

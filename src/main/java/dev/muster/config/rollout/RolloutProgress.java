@@ -59,7 +59,9 @@ public final class RolloutProgress implements LeaderTask {
   private long dueMillis;
 
   /**
-   * @param clockMillis the clock that entries are stamped with
+   * Creates the task.
+   *
+   * @param clockMillis the clock that log entries are stamped with
    * @param journal receives the audit events that do not fit in the data budget
    */
   public RolloutProgress(

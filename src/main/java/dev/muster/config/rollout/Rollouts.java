@@ -49,8 +49,6 @@ public final class Rollouts {
   /** A page of rollouts, sorted by encoded item name. */
   public record Page(List<Rollout> rollouts, boolean more) {}
 
-  // ---- reading
-
   public static Path of(String namespace) {
     return ALL.child(namespace);
   }
@@ -65,7 +63,7 @@ public final class Rollouts {
     return all == null ? 0 : all.stat().subtreeRevision();
   }
 
-  /** Returns the item that a rollout's path is about; empty for a path above the rollouts. */
+  /** Returns the item that a rollout's path belongs to, or empty for a path above the rollouts. */
   public static String item(Path rollout) {
     int depth = ALL.depth() + 1;
     return rollout.depth() > depth ? Segments.name(rollout.segment(depth)) : "";
@@ -127,8 +125,6 @@ public final class Rollouts {
     return rollout != null && rollout.judge(recipient).isIn() ? rollout.content() : item;
   }
 
-  // ---- writing
-
   /**
    * Appends the changes that store a rollout. The content must already be validated and, for a
    * secret item, encrypted.
@@ -178,7 +174,7 @@ public final class Rollouts {
     Rollout rollout = find(state, namespace, item);
     return rollout == null
             || rollout.plan().pace() == Pace.HALTED
-            || Configs.find(state, namespace, item) == null // Deleted by a node unaware of it.
+            || Configs.find(state, namespace, item) == null // An older member deleted the item.
         ? null
         : new Refused(
             ErrorCode.ROLLOUT_UNDER_WAY,

@@ -1,4 +1,4 @@
-/** Canary rollouts. */
+/** The stored form of canary rollouts, and the selection of the clients that they target. */
 @NullMarked
 package dev.muster.config.rollout;
 

@@ -35,7 +35,7 @@ public final class ContentValidator {
       this.format = content.format(item);
     }
 
-    /** Throws a {@link FormatException} if it is not well-formed. */
+    /** Parses the content, or throws a {@link FormatException} if it is malformed. */
     private Documents documents() {
       if (documents == null) {
         documents = content.documents(item);
@@ -43,7 +43,7 @@ public final class ContentValidator {
       return documents;
     }
 
-    /** Whether this is a {@code .conf} file of another program, which is not HOCON. */
+    /** Returns whether this is another program's {@code .conf} file, which is not HOCON. */
     private boolean isPlainText() {
       return content.requiredFormat(item) != format
           && !Syntax.check(format, content.type(), content.data().array()).isEmpty();
@@ -62,8 +62,6 @@ public final class ContentValidator {
           .maximumWeight(ConfigLimits.COMPILED_BYTES_MAX)
           .weigher((Bytes source, SchemaCheck check) -> Math.max(WEIGHT_MIN, source.length()))
           .build(source -> SchemaCheck.compile(source.array()));
-
-  // ---- syntax
 
   /**
    * Checks imported or restored content. Unlike an empty request body, which is usually a mistake,
@@ -86,8 +84,6 @@ public final class ContentValidator {
         "Invalid %s. %s".formatted(format, problems.get(0)),
         Map.of("format", format.contentType(), "problems", problems));
   }
-
-  // ---- schemas
 
   /** Returns the schema violations as a rejection, or null if there are none. */
   public @Nullable Refused schemas(String item, List<Schema> covering, Content content) {

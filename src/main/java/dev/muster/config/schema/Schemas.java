@@ -65,7 +65,7 @@ public final class Schemas {
     return new Schema(target, prefix ? Scope.PREFIX : Scope.ITEM, node);
   }
 
-  /** Up to {@code limit} schemas after a target; {@code ""} for the first ones. */
+  /** Returns up to {@code limit} schemas after a target; pass {@code ""} for the first page. */
   public static Page page(State state, String namespace, String afterTarget, int limit) {
     Node all = state.tree().find(of(namespace));
     List<Schema> found = new ArrayList<>();

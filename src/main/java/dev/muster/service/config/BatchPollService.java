@@ -258,7 +258,7 @@ public class BatchPollService {
         }
         changed.add(rendered);
       }
-      // Only now: a denied secret fails the whole batch.
+      // Record deliveries last, because a denied secret fails the whole batch.
       found.subList(0, changed.size()).forEach(this::recordDelivery);
       return new Batch<>(changed, changed.size() < found.size());
     }

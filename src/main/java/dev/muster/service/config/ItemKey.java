@@ -8,7 +8,7 @@ import dev.muster.service.Addresses;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.store.core.Path;
 
-/** Names a configuration item. */
+/** Identifies a configuration item. */
 public record ItemKey(String namespace, String name) {
   public ItemKey {
     NamespaceChecks.requireName(namespace);

@@ -7,7 +7,7 @@ import dev.muster.service.Deleted;
 import dev.muster.service.Versioned;
 import java.util.Locale;
 
-/** Converts the outcomes of configuration writes to results and errors. */
+/** Converts the results of configuration writes to responses and errors. */
 public final class Outcomes {
   private Outcomes() {}
 
@@ -33,7 +33,7 @@ public final class Outcomes {
     return Deleted.at(((Outcome.Deleted) accepted(outcome)).revision(), name);
   }
 
-  /** Returns the outcome, or throws it if it is a rejection. */
+  /** Returns the result, or throws it if it is a rejection. */
   public static Outcome accepted(Outcome outcome) {
     if (outcome instanceof Refused refused) {
       throw error(refused);

@@ -36,7 +36,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Warns a publisher about doubtful content, and about configurations that its write breaks. */
+/** Warns a publisher about suspicious content, and about configurations that its write breaks. */
 @Singleton
 public class PublishWarnings {
   private static final Content EMPTY = new Content(Format.YAML.contentType(), Bytes.EMPTY);

@@ -32,7 +32,9 @@ public class SecretAccess {
     call.markSecretRevealed();
   }
 
-  /** Returns whether the caller may see the secret and, if so, assumes that it will. */
+  /**
+   * Returns whether the caller may see the secret. If so, marks it as revealed for the audit log.
+   */
   public static boolean tryReveal(Call call, ItemKey key) {
     boolean allowed = call.may(Verb.REVEAL, key.address());
     if (allowed) {

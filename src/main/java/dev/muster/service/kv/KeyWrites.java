@@ -117,7 +117,7 @@ final class KeyWrites {
     changes.add(KvNodes.LOCKS.ensure(namespace));
     changes.add(stored.putLock(session, lockIndex));
     if (!session.isEmpty()) {
-      // Fails, and is decided again, if the session has ended.
+      // Fails the transaction if the session has ended, so that the write is planned again.
       changes.add(new Change.Put(heldBy(session, stored), Bytes.EMPTY, TreePMap.empty()));
     }
   }

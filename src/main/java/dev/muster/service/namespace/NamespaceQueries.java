@@ -124,7 +124,7 @@ public class NamespaceQueries {
         });
   }
 
-  /** Concurrent misses each scan, so that an event loop never waits for another thread. */
+  /** Returns a cached page. Concurrent misses each scan, so that no event loop waits for a lock. */
   @SuppressWarnings("unchecked") // A cursor identifies its listing, which has one page type.
   private <P> P shared(PageKey key, Supplier<P> scan) {
     Object page = pages.getIfPresent(key);

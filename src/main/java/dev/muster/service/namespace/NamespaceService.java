@@ -139,7 +139,7 @@ public class NamespaceService {
         state.tree().subtreeRevision(NamespaceNodes.ALL));
   }
 
-  /** The audit log must show who turned off a safeguard, such as reviews. */
+  /** Returns the audit details, which must show who turned off a safeguard such as reviews. */
   private static Map<String, String> auditFacts(Namespaces.Wish settings) {
     var rule = settings.rule();
     Map<String, String> facts = new TreeMap<>();

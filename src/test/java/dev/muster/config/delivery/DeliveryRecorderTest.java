@@ -65,7 +65,9 @@ class DeliveryRecorderTest {
         store, node, () -> clockMillis, (task, delayMillis) -> later.add(task), () -> {});
   }
 
-  /** An item that is older than what is left of its history: any revision may have been one. */
+  /**
+   * Creates an item with a pruned history, so that reports about any older revision are accepted.
+   */
   @BeforeEach
   void publish() {
     Namespaces namespaces = new Namespaces(store);
@@ -82,7 +84,7 @@ class DeliveryRecorderTest {
         .join();
   }
 
-  /** Returns the revision that has it. */
+  /** Publishes an item and returns its revision. */
   private long put(String item, String content) {
     new ItemWriter(store)
         .put("n", item, "text/plain", Bytes.utf8(content), Publication.ANONYMOUS, NONE)
@@ -95,7 +97,7 @@ class DeliveryRecorderTest {
     store.close();
   }
 
-  /** The time of all that was to be done later has come. */
+  /** Runs all scheduled tasks. */
   private void pass() {
     for (Runnable task = later.poll(); task != null; task = later.poll()) {
       task.run();
@@ -126,22 +128,24 @@ class DeliveryRecorderTest {
     pass();
     say(one, "cart", 7);
     clockMillis++;
-    two.sent("n", "a/x", "cart", 7, 9); // it asks another node
+    two.sent("n", "a/x", "cart", 7, 9); // The client polls another node.
     clockMillis++;
     CompletableFuture<Outcome> told = two.said("n", "a/x", "cart", 9, "no\npool\tleft");
-    assertFalse(told.isDone(), "not before all nodes know it");
+    assertFalse(told.isDone(), "the report is not committed yet");
     pass();
     assertInstanceOf(Outcome.Written.class, told.join());
     assertEquals(List.of("cart: 9 failed no pool left, 7 applied", "web: 7 received"), known());
 
     clockMillis++;
-    one.sent("n", "a/x", "cart", 9, 7); // it is taken back
+    one.sent("n", "a/x", "cart", 9, 7); // The item returns to revision 7.
     pass();
     assertEquals(
-        "cart: 7 applied, 9 failed no pool left", known().get(0), "what it has said of it stays");
+        "cart: 7 applied, 9 failed no pool left",
+        known().get(0),
+        "a redelivery keeps the reported result");
   }
 
-  /** A listener may take longer than it takes until the next release. */
+  /** A client's listener may still be applying one revision when the next is published. */
   @Test
   void whoSpeaksOfAnOlderRevisionStillHasTheNewer() {
     one.sent("n", "a/x", "web", 0, 7);
@@ -152,7 +156,7 @@ class DeliveryRecorderTest {
     assertEquals(List.of("web: 9 received, 7 applied"), known());
     say(one, "web", 9);
     clockMillis++;
-    say(two, "web", 7); // it is back, and the node that sent it was killed before it wrote so
+    say(two, "web", 7); // The client is back on 7, but the node that sent it crashed unrecorded.
     pass();
     assertEquals(List.of("web: 7 applied, 9 applied"), known());
   }
@@ -211,7 +215,9 @@ class DeliveryRecorderTest {
       pages = store.local().tree().find(Deliveries.of("n", "a/x").child("one"));
       assertTrue(pages.subtreeBytes() < 1.2 * ConfigLimits.DELIVERIES_BYTES_MAX);
     }
-    assertTrue(pages.subtreeBytes() > ConfigLimits.DELIVERIES_BYTES_MAX / 2, "it was too much");
+    assertTrue(
+        pages.subtreeBytes() > ConfigLimits.DELIVERIES_BYTES_MAX / 2,
+        "the records approached the limit");
     List<Recipient> known = Deliveries.recipients(store.local(), "n", "a/x");
     assertEquals(2_001, known.size());
     known.forEach(
@@ -262,7 +268,7 @@ class DeliveryRecorderTest {
     assertTrue(Deliveries.find(store.local(), "n", "a/x", 7, prefix + 24_999).isPresent());
   }
 
-  /** Whoever may read could fill the cluster otherwise. */
+  /** Otherwise a client with read permission could fill the cluster. */
   @Test
   void allTogetherHaveAShareOfTheBudget() {
     long share = Limits.DATA_BUDGET_BYTES_MIN / ConfigLimits.DELIVERIES_SHARE;
@@ -281,7 +287,7 @@ class DeliveryRecorderTest {
     assertEquals(before, store.local().revision());
     CompletableFuture<Outcome> told = say(one, "web", 7);
     pass();
-    assertInstanceOf(Outcome.Written.class, told.join(), "what clients say has more room");
+    assertInstanceOf(Outcome.Written.class, told.join(), "reports have a higher quota");
     for (int client = 0; deliveriesBytes() < share * 3 / 4; client++) {
       one.said("n", "a/x", "another-" + client, 7, null);
       if (client % 500 == 0) {
@@ -293,7 +299,7 @@ class DeliveryRecorderTest {
     assertInstanceOf(Outcome.Refused.class, applied.join());
     CompletableFuture<Outcome> failed = one.said("n", "a/x", "web", 7, "no pool");
     pass();
-    assertInstanceOf(Outcome.Written.class, failed.join(), "failures have still more");
+    assertInstanceOf(Outcome.Written.class, failed.join(), "failures have the highest quota");
   }
 
   private long deliveriesBytes() {
@@ -301,7 +307,7 @@ class DeliveryRecorderTest {
     return all == null ? 0 : all.subtreeBytes();
   }
 
-  /** The leader drops what has outlived its time. */
+  /** Runs the leader task that deletes expired nodes. */
   private void reap() {
     Command claim =
         new Command.Transact(
@@ -326,7 +332,7 @@ class DeliveryRecorderTest {
     assertEquals(List.of("cart: 7 applied"), known());
   }
 
-  /** Entity tags are made of revisions, and nobody who waits hears of anything else. */
+  /** ETags and long polls depend on revisions, so records must not expire without one. */
   @Test
   void nothingIsForgottenWithoutARevision() {
     long quarterMillis = TimeUnit.MINUTES.toMillis(15);
@@ -340,12 +346,14 @@ class DeliveryRecorderTest {
       }
       List<String> known = known();
       clockMillis += quarterMillis;
-      store.submit(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_DEFAULT)).join(); // a tick
+      store
+          .submit(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_DEFAULT))
+          .join(); // Advances the state's time.
       assertEquals(known, known());
       reap();
       if (quarter >= keptQuarters && quarter <= speaking) {
         int all = known().size();
-        assertTrue(all >= keptQuarters - 1 && all <= longest + 1, all + " are known");
+        assertTrue(all >= keptQuarters - 1 && all <= longest + 1, all + " records are retained");
       }
     }
     assertEquals(List.of(), known());
@@ -362,13 +370,15 @@ class DeliveryRecorderTest {
       clockMillis += 60_000;
       long before = store.local().revision();
       for (String client : List.of("cart", "web", "zoo")) {
-        if (one.isTurnOf(client)) { // as each of its polls asks
+        if (one.isTurnOf(client)) { // Each poll makes this check.
           one.has("n", "a/x", client, 7);
           pass();
         }
       }
       written += store.local().revision() > before ? 1 : 0;
-      store.submit(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_DEFAULT)).join(); // a tick
+      store
+          .submit(new Command.SetDataBudget(Limits.DATA_BUDGET_BYTES_DEFAULT))
+          .join(); // Advances the state's time.
       assertEquals(List.of("cart: 7 received", "web: 7 applied", "zoo: 7 failed no pool"), known());
     }
     assertTrue(written <= 18, written + " times");
@@ -390,7 +400,7 @@ class DeliveryRecorderTest {
     CompletableFuture<Outcome> told = say(one, "cart", 7);
     pass();
     store.giveUp(UnavailableException.Outcome.NOT_DONE);
-    assertThrows(CompletionException.class, told::join, "who says something is told");
+    assertThrows(CompletionException.class, told::join, "the reporting client gets the error");
     store.resume();
     pass();
     assertEquals(List.of("web: 7 received"), known());
@@ -476,7 +486,7 @@ class DeliveryRecorderTest {
     one.sent("n", "a/x", "late", 0, 7);
     store.resume();
     assertInstanceOf(Outcome.Written.class, told.join());
-    assertFalse(finished.isDone(), "one is left");
+    assertFalse(finished.isDone(), "one record is still pending");
     pass();
     assertTrue(finished.isDone());
     assertEquals(ConfigLimits.DELIVERIES_AT_ONCE_MAX + 1, known().size());

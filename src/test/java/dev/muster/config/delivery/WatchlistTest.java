@@ -34,7 +34,7 @@ class WatchlistTest {
   private static final List<String> NAMES =
       List.of("a", "a/b", "a/b/c", "a-b", "a.b/c", "b", "b/a", "c/d/e", "z");
 
-  /** Whatever was written, and whatever the client has: as if each item were read by itself. */
+  /** Compares the differences with reading each item separately, after random writes. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void differencesAreThoseOfEachItem(long seed) throws Exception {

@@ -86,7 +86,7 @@ class HistoryReaperTest {
     configs.delete("n", item, Publication.ANONYMOUS, new Precondition.None()).join();
   }
 
-  /** A whole pass. */
+  /** Advances the time so that the reaper scans again. */
   private void pass() {
     tenureMillis += HistoryReaper.PAUSE_MILLIS;
     reaper.tick(tenureMillis);
@@ -122,18 +122,18 @@ class HistoryReaperTest {
     }
     clockMillis = start + 12 * DAY;
     pass();
-    // Ten days ago was day 2, and its release had just begun; those before ended by then.
+    // The window starts on day 2, when release 3 superseded the earlier ones.
     assertEquals(List.of(5L, 4L, 3L), releases("x"));
     assertEquals("day 2", at("x", start + 2 * DAY));
     clockMillis = start + 12 * DAY + DAY / 2;
     pass();
-    assertEquals(List.of(5L, 4L, 3L), releases("x"), "it was in force then");
+    assertEquals(List.of(5L, 4L, 3L), releases("x"), "release 3 was current when the window began");
     assertEquals("day 2", at("x", start + 2 * DAY + DAY / 2));
     clockMillis = start + 500 * DAY;
     pass();
-    assertEquals(List.of(5L), releases("x"), "the newest stays however old");
+    assertEquals(List.of(5L), releases("x"), "the newest release never expires");
     put("x", "new");
-    assertEquals(List.of(6L, 5L), releases("x"), "it was in force until now");
+    assertEquals(List.of(6L, 5L), releases("x"), "release 5 was current until now");
   }
 
   @Test
@@ -142,7 +142,7 @@ class HistoryReaperTest {
     put("x", "1");
     put("x", "2");
     clockMillis += 11 * DAY;
-    put("other", "1"); // the log's time is that of its newest entry
+    put("other", "1"); // The state's time is that of its newest log entry.
     put("x", "3");
     assertEquals(List.of(3L, 2L), releases("x"));
   }
@@ -158,7 +158,7 @@ class HistoryReaperTest {
     keep(1, null, null);
     delete("x");
     pass();
-    assertEquals(List.of(51L, 50L), releases("x"), "what it is restored from stays");
+    assertEquals(List.of(51L, 50L), releases("x"), "the content for a restore is retained");
   }
 
   @Test
@@ -219,7 +219,7 @@ class HistoryReaperTest {
     delete("late");
     clockMillis += 31 * DAY;
     reaper.tick(3);
-    assertEquals(1, deleted(), "it pauses");
+    assertEquals(1, deleted(), "the reaper pauses between scans");
     reaper.tick(2 + HistoryReaper.PAUSE_MILLIS);
     assertEquals(0, deleted());
   }
@@ -250,7 +250,7 @@ class HistoryReaperTest {
       assertTrue(remains() < left && left - remains() <= HistoryReaper.REMAINS_AT_ONCE_MAX);
       ticks++;
     }
-    assertTrue(ticks > 5, "in parts, " + ticks + " of them");
+    assertTrue(ticks > 5, "removed in only " + ticks + " batches");
     keep(null, null, null);
     put("x0", "anew");
     assertEquals(List.of(1L), releases("x0"));
@@ -279,7 +279,7 @@ class HistoryReaperTest {
     assertTrue(left > 0);
     long claim = claim();
     reaper.tick(++tenureMillis);
-    assertEquals(left, remains(), "not this one any more");
+    assertEquals(left, remains(), "the deposed leader removes nothing");
     reaper.begin(new LeaderTerm(claim));
     for (int i = 0; i < 20; i++) {
       reaper.tick(++tenureMillis);

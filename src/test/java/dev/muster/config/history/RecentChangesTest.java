@@ -33,7 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The search against a plain scan of histories that random writers made. */
+/** Compares the paged search with a full scan of randomly written histories. */
 class RecentChangesTest {
   private static final Precondition.None ANY = new Precondition.None();
   private static final List<String> NAMESPACES = List.of("a", "b", "c", "d");
@@ -76,7 +76,7 @@ class RecentChangesTest {
     }
   }
 
-  /** As imports do, but over namespaces too. */
+  /** Creates several releases in one revision, like an import but across namespaces. */
   private void inOneRevision(Random random, Publication by) {
     List<Change> changes = new ArrayList<>();
     for (String namespace : NAMESPACES) {
@@ -89,7 +89,7 @@ class RecentChangesTest {
     submit(changes);
   }
 
-  /** A history whose node has changed, though it has no new release. */
+  /** Changes a history's node without adding a release. */
   private void dropOldest(String namespace, String item) {
     Node history = store.local().tree().find(Releases.of(namespace, item));
     if (history != null && history.children().size() > 1) {
@@ -138,9 +138,9 @@ class RecentChangesTest {
   }
 
   /**
-   * All pages together.
+   * Reads all pages.
    *
-   * @param between what happens after each page
+   * @param between runs after each page
    */
   private List<Place> pages(Selection selection, Runnable between) {
     List<Place> read = new ArrayList<>();
@@ -190,7 +190,7 @@ class RecentChangesTest {
     assertEquals(scan(store.local(), all), pages(all, () -> {}));
   }
 
-  /** Once each, newest first, and nothing that came after the first page. */
+  /** Each release is listed once, newest first. Releases created after the first page are not. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void whatIsThereAllTheTimeIsReadOnceWhileOthersWrite(long seed) {

@@ -13,7 +13,7 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 class ReleasesTest {
-  /** The tree names them with ASCII digits; a default locale may have others. */
+  /** Sequential node names use ASCII digits, but the default locale may use others. */
   @Test
   void aReleaseIsFoundWhateverTheLocale() {
     Locale before = Locale.getDefault();

@@ -15,7 +15,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ConfigPagesTest {
 
-  /** Any prefix, any page size: all pages together are all items with the prefix, once each. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void pagesTogetherAreAllItemsWithThePrefix(long seed) throws Exception {

@@ -150,8 +150,6 @@ class ChangeRequestsTest {
     assertEquals(reason, refused.code(), refused::detail);
   }
 
-  // ---- the way of a request
-
   @Test
   void severalItemsChangeInOneRevisionOnceOthersHaveApproved() {
     put(configs, "a/old", "1").join();
@@ -160,7 +158,7 @@ class ChangeRequestsTest {
     long number = make(to("a/old", null), to("a/new", "2"), to("a/kept/x", "2"));
     assertRefused(ErrorCode.REVIEW_NEEDED, publish(number));
     approve(number, "bob");
-    approve(number, "bob"); // once more is not two
+    approve(number, "bob"); // A repeated approval counts once.
     assertRefused(ErrorCode.REVIEW_NEEDED, publish(number));
     approve(number, "carl");
     long before = store.local().revision();
@@ -183,7 +181,7 @@ class ChangeRequestsTest {
     assertRefused(
         ErrorCode.OWN_CHANGE_REQUEST, reviews.approve("n", number, 1, by("ann"), "").join());
     approve(number, "bob");
-    // Bob adds something of his own: what Ann has asked for may still be in it.
+    // Bob edits the request. Ann's changes may remain in it, so she still cannot approve.
     requests.revise("n", number, List.of(to("x", "2")), by("bob"), ANN).join();
     assertRefused(ErrorCode.REVIEW_NEEDED, publish(number));
     assertRefused(
@@ -271,9 +269,7 @@ class ChangeRequestsTest {
         new ChangeRequests(slow).publish("n", number, by("ann"), null).join());
   }
 
-  // ---- nothing bypasses the rule
-
-  /** Every way to change what clients are given, by way of a ledger that is late. */
+  /** Returns every kind of direct write that changes what clients receive, by name. */
   private Map<String, Supplier<CompletableFuture<Outcome>>> ways(ReplicatedStore by) {
     ItemWriter some = new ItemWriter(by);
     RolloutWriter others = new RolloutWriter(by);
@@ -305,7 +301,7 @@ class ChangeRequestsTest {
                 NONE));
     ways.put("deletion", () -> some.delete("n", "x.json", ANN, NONE));
     ways.put("rollout", () -> others.put("n", "x.json", content("{}"), plan(all), 0, ANN, NONE));
-    ways.put("more of a rollout", () -> others.change("n", "rolled", any -> plan(all), NONE));
+    ways.put("wider rollout", () -> others.change("n", "rolled", any -> plan(all), NONE));
     ways.put("promotion", () -> others.promote("n", "rolled", ANN, NONE));
     ways.put("namespace", () -> new Namespaces(by).delete("n", true, NONE));
     return ways;
@@ -338,7 +334,7 @@ class ChangeRequestsTest {
     assertInstanceOf(
         Outcome.Written.class,
         rollouts.change("n", "rolled", plan -> plan.at(RolloutPlan.Pace.PAUSED, ""), NONE).join(),
-        "nobody is given more");
+        "pausing needs no review");
     long given = given();
     ways(store)
         .forEach(
@@ -349,7 +345,7 @@ class ChangeRequestsTest {
     assertInstanceOf(Outcome.Deleted.class, rollouts.drop("n", "rolled", NONE).join());
   }
 
-  /** Who is asked for force first would use it, in vain. */
+  /** The rule is reported first, because suggesting force would not help. */
   @Test
   void aNamespaceIsDeletedOnlyAfterItsRuleForcedOrNot() {
     prepare();
@@ -362,7 +358,7 @@ class ChangeRequestsTest {
     assertInstanceOf(Outcome.Deleted.class, namespaces.delete("n", true, NONE).join());
   }
 
-  /** Each of them has found nothing against it when the rule is made. */
+  /** Each write is planned before the rule is set, and submitted afterwards. */
   @Test
   void nothingThatWasUnderWaySlipsPastARuleThatIsNew() {
     prepare();
@@ -392,7 +388,7 @@ class ChangeRequestsTest {
     assertNull(read("x"));
   }
 
-  /** Somebody else replaces the contents while the approved ones are published. */
+  /** Another user replaces the contents while the approved version is being published. */
   @Test
   void whatIsPublishedIsWhatWasApproved() {
     demand(1);
@@ -447,7 +443,7 @@ class ChangeRequestsTest {
     assertNotNull(item);
     assertTrue(Content.of(item).isSealed());
     assertEquals("hunter2", secrets.open(store.local(), "n", "x", item.data()).utf8());
-    // Whoever replaces it without a word about that has another secret.
+    // A request that does not mention the secret flag keeps the item secret.
     some.create("n", List.of(to("x", "hunter3")), "ann", ANN).join();
     assertInstanceOf(Outcome.Requested.class, some.publish("n", 2, by("ann"), null).join());
     Node next = Configs.find(store.local(), "n", "x");

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Rollouts that a change request begins: what was approved goes on by itself, nothing else. */
+/** Tests rollouts that a change request starts. Only the approved plan runs without new review. */
 class RequestedRolloutsTest {
   private static final Precondition NONE = new Precondition.None();
   private static final Publication ANN = new Publication("ann", "more");
@@ -195,7 +195,7 @@ class RequestedRolloutsTest {
         requests.publish("n", number, new Actor("ann", any -> {}), act).join());
   }
 
-  /** Without a rule anybody can change the plan: it is not the approved one any more. */
+  /** Without a rule the plan can be changed directly, which discards its approvals. */
   @Test
   void anApprovalIsLostWithThePlanThatItWasOf() {
     begin();

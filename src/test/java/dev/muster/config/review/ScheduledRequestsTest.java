@@ -71,7 +71,7 @@ class ScheduledRequestsTest {
     return leader;
   }
 
-  /** What the next leader tells of what the one before did. */
+  /** Starts a new leader term and returns the audit events that it flushes from the outbox. */
   private List<Attempt> told() {
     leader();
     outbox.tick(0);
@@ -119,7 +119,7 @@ class ScheduledRequestsTest {
     return Releases.page(store.local(), "n", item, Long.MAX_VALUE, 9).releases().size();
   }
 
-  /** Ticks until something holds: contents are checked on other threads. */
+  /** Ticks until the condition holds, because contents are validated on worker threads. */
   private void tickUntil(ScheduledRequests leader, java.util.function.BooleanSupplier holds) {
     org.junit.jupiter.api.Assertions.assertTimeoutPreemptively(
         Duration.ofSeconds(30),
@@ -139,7 +139,7 @@ class ScheduledRequestsTest {
     leader.tick(elapsed);
     assertEquals("scheduled", find(number).state());
     elapsed = HOUR;
-    // Another one takes over, and the first does not know yet.
+    // A new leader takes over, and the old one has not noticed yet.
     ScheduledRequests next = leader();
     leader.tick(elapsed);
     tickUntil(next, () -> find(number).state().equals("published"));
@@ -181,7 +181,7 @@ class ScheduledRequestsTest {
     store.giveUp(UnavailableException.Outcome.UNKNOWN);
     elapsed += ScheduledRequests.RETRY_MILLIS;
     tickUntil(leader, () -> store.hanging() > 0);
-    store.resume(); // both of them arrive
+    store.resume(); // Both attempts reach the log.
     tickUntil(leader, () -> find(number).state().equals("published"));
     assertEquals(1, releases("x"));
   }

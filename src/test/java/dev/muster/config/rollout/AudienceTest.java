@@ -40,7 +40,7 @@ class AudienceTest {
       assertEquals(percent / 100.0, (double) now.size() / CLIENTS, 0.03, percent + " %");
       before = now;
     }
-    assertNotEquals(given(5, 7), given(5, 8), "another rollout tries others");
+    assertNotEquals(given(5, 7), given(5, 8), "another rollout targets other clients");
   }
 
   @Test

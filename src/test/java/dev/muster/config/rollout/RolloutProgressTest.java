@@ -182,7 +182,7 @@ class RolloutProgressTest {
     rollouts.change("n", "x", plan -> plan.at(pace, "by hand"), NONE).join();
   }
 
-  /** Whoever sets it to nobody wants it to stop. */
+  /** An operator who sets the percentage to 0 wants the rollout to stop. */
   @Test
   void nothingFollowsUponNobody() {
     roll("5:10m,25:1h,100", 0);
@@ -201,7 +201,7 @@ class RolloutProgressTest {
     change(Pace.RUNNING);
     pass(0);
     assertEquals(Pace.RUNNING, rollout().plan().pace());
-    assertTrue(rollout().revision() > revision, "clients are told it again");
+    assertTrue(rollout().revision() > revision, "clients receive the canary again");
   }
 
   @Test
@@ -222,7 +222,7 @@ class RolloutProgressTest {
     assertEquals("1", content());
   }
 
-  /** What clients have must not depend on whether there is room to tell of it. */
+  /** Halting must not depend on there being space for the audit event. */
   @Test
   void aRolloutIsHaltedAndToldAlsoWhereTheDataBudgetIsUsedUp() {
     roll("50:10m,100", 0);
@@ -235,7 +235,7 @@ class RolloutProgressTest {
     assertEquals(List.of("rollout.halt namespaces/n/rollouts/x 50"), told);
   }
 
-  /** Up to the last byte. */
+  /** Fills the data budget to the last byte. */
   private void fill() {
     Path path = Path.of("/filler");
     Change empty = Change.Create.persistent(path, Bytes.EMPTY);
@@ -246,7 +246,7 @@ class RolloutProgressTest {
     assertInstanceOf(Reply.Done.class, reply, reply::toString);
   }
 
-  /** Whoever has to mend something must not look for the switch first. */
+  /** An operator can publish a fix without aborting the halted rollout first. */
   @Test
   void whatIsHaltedIsInNobodysWay() {
     roll("50:10m,100", 0);
@@ -268,7 +268,9 @@ class RolloutProgressTest {
     Bytes schema = Bytes.utf8("{\"type\":\"object\"}");
     new SchemaWriter(store).put("n", "x", Schemas.Scope.ITEM, schema, true, NONE).join();
     pass(10 * MINUTE);
-    Await.until("it waits", () -> rollout().plan().pace() == Pace.PAUSED); // a worker looks
+    Await.until(
+        "the rollout is paused",
+        () -> rollout().plan().pace() == Pace.PAUSED); // Validation runs on a worker.
     assertTrue(rollout().plan().why().contains("object"), rollout().plan()::why);
     assertEquals("1", content());
   }
@@ -283,10 +285,10 @@ class RolloutProgressTest {
     successor.tick(0);
     successor.tick(0);
     progress.tick(0);
-    assertEquals(25, percent(), "one step, whoever looks");
+    assertEquals(25, percent(), "the step is applied once");
   }
 
-  /** As if it were killed between the step and telling of it. */
+  /** Simulates a leader that crashes between a step and writing its audit event. */
   @Test
   void whatALeaderDidAndDidNotTellIsToldByTheNext() {
     roll("5:10m,25:1h,100", 0);
@@ -297,13 +299,13 @@ class RolloutProgressTest {
     assertEquals(List.of("rollout.step namespaces/n/rollouts/x 25"), told);
   }
 
-  /** Decided before somebody paused it, and written after. */
+  /** The step is planned before an operator pauses the rollout, and submitted afterwards. */
   @Test
   void aStepDoesNotOvertakeWhoeverPausesIt() {
     roll("5:10m,25:1h,100", 0);
     store.stall();
     clockMillis += 10 * MINUTE;
-    progress.tick(0); // its command waits
+    progress.tick(0); // The step's command is stalled.
     store.submitElsewhere(
         new Command.Transact(
             List.of(),

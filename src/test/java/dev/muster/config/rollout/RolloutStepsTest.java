@@ -17,7 +17,7 @@ class RolloutStepsTest {
     assertEquals(steps, RolloutSteps.parse(steps.toString()));
     assertEquals(5, steps.after(0));
     assertEquals(25, steps.after(5));
-    assertEquals(25, steps.after(7), "somebody gave it to more in between");
+    assertEquals(25, steps.after(7), "the percentage was raised manually");
     assertEquals(90_000, steps.waitMillis(7));
     assertEquals(100, steps.after(25));
     assertNull(steps.after(100));

@@ -102,7 +102,8 @@ public record RequestedItem(
   private static List<String> changedFields(
       Node current, ChangeRequest.Item item, Content content) {
     ItemMetadata before = ItemMetadata.of(current.attributes());
-    ItemMetadata after = item.plan() == null ? item.metadata() : before; // A rollout keeps it.
+    ItemMetadata after =
+        item.plan() == null ? item.metadata() : before; // A rollout keeps the metadata.
     Map<String, Boolean> same = new LinkedHashMap<>();
     same.put("type", Configs.contentType(current).equals(content.type()));
     same.put("owner", before.owner().equals(after.owner()));

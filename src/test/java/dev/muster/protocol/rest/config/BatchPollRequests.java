@@ -10,7 +10,7 @@ import java.net.http.HttpResponse;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Requests to {@code /poll}, as tests make them. */
+/** Builds and sends requests to {@code /poll}. */
 public final class BatchPollRequests {
   public static final String POLL = "/api/v1/poll";
 

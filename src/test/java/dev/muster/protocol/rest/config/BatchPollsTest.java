@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Batch polls that wait: for what, until when, and what they leave behind. */
+/** Tests what wakes a waiting batch poll, and that it releases its watches. */
 @QuarkusTest
 class BatchPollsTest extends WaitingRequests {
   @Test
@@ -71,7 +71,7 @@ class BatchPollsTest extends WaitingRequests {
     String body = body(items.toArray(new String[0]));
     var poll = pollLater(50, body);
     awaitParked(1);
-    Http.await("one path, and that of rollouts", () -> store.parked() == 2);
+    Http.await("one watch for items and one for rollouts", () -> store.parked() == 2);
     Http.put(namespace, "folder-1/other", "1");
     Http.put(namespace, "folder-1", "1");
     assertFalse(poll.isDone());
@@ -92,7 +92,7 @@ class BatchPollsTest extends WaitingRequests {
     items.add(known(namespace, "x", 0));
     var poll = pollLater(50, body(items.toArray(new String[0])));
     awaitParked(1);
-    Http.await("one path, and that of rollouts", () -> store.parked() == 2);
+    Http.await("one watch for items and one for rollouts", () -> store.parked() == 2);
     Http.put(namespace, "y", "1");
     Http.put(namespace, "x", "1");
     assertEquals(List.of("x"), answer(poll).getList("changed.name"));
@@ -110,7 +110,7 @@ class BatchPollsTest extends WaitingRequests {
     awaitParked(1);
     long created = Http.put(namespace, "a/x", "1");
     assertEquals(created, answer(again).getLong("changed[0].revision"));
-    // Deleted and there again: another revision, though the content is the same.
+    // A recreated item has a new revision, although its content is the same.
     poll(body(known(namespace, "a/x", revision)))
         .body("changed[0].revision", equalTo((int) created));
   }
@@ -195,7 +195,7 @@ class BatchPollsTest extends WaitingRequests {
     awaitParked(0);
   }
 
-  /** Waiting at many paths counts as many long polls would. */
+  /** A poll that watches many paths counts as several waiting requests. */
   @Test
   void aPollOfSixteenItemsCountsEightTimes() throws Exception {
     String namespace = Http.namespace();
@@ -205,12 +205,12 @@ class BatchPollsTest extends WaitingRequests {
     }
     var poll = pollLater(50, body(items));
     awaitParked(8);
-    Http.await("each is waited for, and its rollout", () -> store.parked() == 32);
+    Http.await("a watch for each item and its rollout", () -> store.parked() == 32);
     Http.put(namespace, "x-15", "1");
     answer(poll);
   }
 
-  /** Many polls, changes at random: each client ends up with what there is, and never goes back. */
+  /** After random changes, every client has the current revisions and never saw an older one. */
   @Test
   void nobodyMissesTheLastRevision() throws Exception {
     String namespace = Http.namespace();
@@ -232,14 +232,14 @@ class BatchPollsTest extends WaitingRequests {
       }
     }
     for (Client client : clients) {
-      Http.await(client.items + " items have all of " + last, () -> client.has(last));
+      Http.await(client.items + "-item client has the revisions " + last, () -> client.has(last));
       client.over = true;
     }
     for (int i = 0; i < 40; i++) {
       Http.put(namespace, "x-" + i, "the end");
     }
     for (Client client : clients) {
-      Http.await("the end of " + client.items + " items", () -> client.ended);
+      Http.await(client.items + "-item client has stopped", () -> client.ended);
       assertEquals(List.of(), client.wrong);
     }
   }

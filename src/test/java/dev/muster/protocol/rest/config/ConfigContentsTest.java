@@ -24,7 +24,7 @@ class ConfigContentsTest {
     return "/api/v1/namespaces/" + namespace + "/configs";
   }
 
-  /** All names of a listing, page by page. */
+  /** Reads all pages of a list, and adds the size of each page to {@code sizes}. */
   private static List<String> names(String path, List<Integer> sizes) {
     List<String> names = new ArrayList<>();
     String next = null;
@@ -169,7 +169,7 @@ class ConfigContentsTest {
                 + "?content=true HTTP/1.1\r\nHost: x\r\nAccept: text/event-stream\r\n\r\n");
         Http.readUntil(socket, "bookmark");
         String text = "large " + path + " ".repeat(200_000) + "end";
-        // The large one is encoded elsewhere, and what follows it must not pass it by.
+        // The large event is encoded on a worker, and the next one must not overtake it.
         Http.put(namespace, "a/x", text);
         Http.put(namespace, "a/x", "small " + path);
         String told = Http.readUntil(socket, "small " + path);

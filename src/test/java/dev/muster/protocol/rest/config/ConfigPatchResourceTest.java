@@ -131,7 +131,7 @@ class ConfigPatchResourceTest {
         .body(equalTo(yaml.toString().replace("key17: 17 ", "key17: 18 ")));
   }
 
-  /** Without a guard on what was read, one of two writers overwrites what the other one has set. */
+  /** Without a guard on the content that was read, one writer would overwrite the other's keys. */
   @Test
   void patchesOfSeveralWritersAtOnceAreAllMade() {
     String namespace = Http.namespace();
@@ -151,7 +151,6 @@ class ConfigPatchResourceTest {
     }
   }
 
-  /** A content and a description that are written at once: neither undoes the other. */
   @Test
   void aContentAndADescriptionWrittenAtOnceBothStay() {
     String namespace = Http.namespace();

@@ -57,7 +57,7 @@ class ConfigsResourceTest {
               .jsonPath();
       listed.addAll(json.getList("items.name"));
       next = json.getString("next");
-      // What the cursor points at may go, and others may come before it.
+      // Delete the item at the cursor, and add another before it.
       if (page++ == 1) {
         given().delete(Http.item(namespace, listed.get(listed.size() - 1))).then().statusCode(200);
         Http.put(namespace, "0-first", "x");

@@ -69,13 +69,13 @@ class ContentsTest {
         .body("x")
         .put(Http.item(namespace, "x.txt"))
         .then()
-        .statusCode(200); // kept with the charset that it says
+        .statusCode(200); // The declared charset applies.
   }
 
   @Test
   void aLargeContentIsCheckedToo() {
     String namespace = Http.namespace();
-    String many = "key: value\n".repeat(5_000); // the same key
+    String many = "key: value\n".repeat(5_000); // The repeated key makes it invalid.
     put(namespace, "x.yaml", many.getBytes(StandardCharsets.UTF_8))
         .statusCode(422)
         .body("problems[0].line", equalTo(2));

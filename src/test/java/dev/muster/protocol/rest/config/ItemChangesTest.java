@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-/** What is tried in a preview and what is requested name their items alike. */
+/** Checks that previews and change requests validate their item names in the same way. */
 class ItemChangesTest {
   private static Executable requested(String... items) {
     List<ProposedChange> changes =

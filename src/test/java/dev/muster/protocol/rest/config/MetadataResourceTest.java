@@ -227,7 +227,7 @@ class MetadataResourceTest {
     given().get(Http.item(namespace, "x")).then().body(equalTo("1"));
   }
 
-  /** All limits at once, and the longest message: it must fit into the attributes of a node. */
+  /** Metadata at every limit and the longest message must fit in one node's attributes. */
   @Test
   void theLargestMetadataFits() {
     String namespace = Http.namespace();

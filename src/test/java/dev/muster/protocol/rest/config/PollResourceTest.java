@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a batch poll is told at once, and what is refused. */
+/** Tests batch polls that return immediately or are rejected. */
 @QuarkusTest
 class PollResourceTest extends WaitingRequests {
   @Test
@@ -49,7 +49,7 @@ class PollResourceTest extends WaitingRequests {
             known(namespace, "same", same),
             known(namespace, "a/other", 1),
             known(namespace, "binary", 0),
-            known(namespace, "a", 0), // a folder
+            known(namespace, "a", 0), // A folder is not an item.
             known(namespace, "gone", same),
             known("unknown", "x", 0)))
         .statusCode(200)
@@ -116,7 +116,7 @@ class PollResourceTest extends WaitingRequests {
   @Test
   void oneItemAloneAlwaysFits() {
     String namespace = Http.namespace();
-    // Six characters for each byte.
+    // JSON escapes each of these bytes as six characters.
     String content = "\u0001".repeat(1 << 20);
     Http.put(namespace, "x", content);
     Http.put(namespace, "y", content);
@@ -145,14 +145,14 @@ class PollResourceTest extends WaitingRequests {
                             Configs.path(namespace, "x"),
                             Bytes.utf8("new"),
                             Change.attributes(Map.of("content-type", "text/plain"))))));
-    // One knows the item's revision, one the state's, as who was told of a deletion does.
+    // One client sends the item's revision. The other sends the store's, as after a deletion.
     var byItem = pollLater(2, body(known(namespace, "x", done.revision())));
     var byState =
         pollLater(
             50,
             "{\"revision\":%d,\"items\":[%s],\"content\":true}"
                 .formatted(done.revision(), known(namespace, "x", 0)));
-    // Who knows nothing newer is answered from what there is.
+    // A client without a newer revision is served from the local state.
     poll(body(known(namespace, "x", 0))).body("changed[0].content", equalTo("old"));
     poll(body(known(namespace, "x", old))).body("changed", hasSize(0));
     Http.await("both wait", () -> watchers.count() == 2 || byItem.isDone() || byState.isDone());

@@ -53,7 +53,7 @@ class SchemaResourceTest {
         .then();
   }
 
-  /** The name says how it is read where it configures somebody; so it is checked as that. */
+  /** Clients parse a plain-text item by its extension, so it is validated in that format. */
   @Test
   void theTypeOfPlainTextDoesNotLeadPastChecks() {
     String namespace = Http.namespace();
@@ -147,7 +147,7 @@ class SchemaResourceTest {
           .body("problems[0].line", equalTo(line));
       given().get(Http.item(namespace, name)).then().statusCode(404);
     }
-    publish(namespace, "a", text).statusCode(201); // the folder's own name is not below it
+    publish(namespace, "a", text).statusCode(201); // A prefix does not cover the item of that name.
     publish(namespace, "ab/" + item, text).statusCode(201);
     publish(namespace, "a/" + item, text.replace("70000", "80")).statusCode(201);
   }
@@ -258,8 +258,8 @@ class SchemaResourceTest {
   }
 
   /**
-   * A schema and contents that it forbids are put at the same time, again and again: never are both
-   * there. Without the guards on schemas, or on items, they are.
+   * Repeatedly races a schema against content that violates it. Without the guards on schemas and
+   * items, both writes could succeed.
    */
   @Test
   void aSchemaAndWhatViolatesItAreNeverBothPutInRaces() {

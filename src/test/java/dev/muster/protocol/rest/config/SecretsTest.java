@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each way to a secret, for who may reveal it and for who may read all else. */
+/** Tests every endpoint that can return a secret, with and without the reveal permission. */
 @QuarkusTest
 @TestProfile(TokensOnly.class)
 class SecretsTest {
@@ -57,9 +57,9 @@ class SecretsTest {
   @BeforeEach
   void publish() throws IOException {
     Path file = data.resolve("admin-token");
-    Http.await("the first token is there", () -> Files.exists(file));
+    Http.await("the admin token exists", () -> Files.exists(file));
     admin = Files.readString(file).trim();
-    Http.await("it counts", () -> as(admin).get(API + "/access/me").statusCode() == 200);
+    Http.await("the token works", () -> as(admin).get(API + "/access/me").statusCode() == 200);
     String name = "secrets-" + NAMES.incrementAndGet();
     shop = API + "/namespaces/" + name;
     item = shop + "/configs/db.yaml";
@@ -123,7 +123,7 @@ class SecretsTest {
     told.then().statusCode(200).header("Cache-Control", "no-store").body(containsString("hunter2"));
     demandsReveal(as(reader).get(shop + path).then());
     String etag = told.header("ETag");
-    if (etag != null) { // nor that what somebody else has left in a browser is right
+    if (etag != null) { // A conditional read must not confirm a cached copy either.
       demandsReveal(as(reader).header("If-None-Match", etag).get(shop + path).then());
     }
   }
@@ -192,7 +192,7 @@ class SecretsTest {
   void effectiveConfigurationNeedsReadOnEachLayerOnly() {
     String narrow =
         token("narrow-" + NAMES.get(), "\"read\"", shop.substring(API.length()) + "/configs/web");
-    as(narrow).get(shop + "/effective/web").then().statusCode(403); // includes db.yaml
+    as(narrow).get(shop + "/effective/web").then().statusCode(403); // The layer includes db.yaml.
     as(writer).body("k: 1").put(shop + "/configs/web/application.yaml").then().statusCode(200);
     as(writer).body("k: 2").put(shop + "/configs/application+a.yaml").then().statusCode(201);
     as(writer).body("k: 3").put(shop + "/configs/other.yaml").then().statusCode(201);

@@ -121,8 +121,8 @@ class NamespacesResourceTest {
   }
 
   /**
-   * 6,000 items and a release of each are more than a revision may delete. Nobody removes the rest
-   * here: the ledger of these tests has no duties.
+   * 6,000 items and their releases are more than one revision may delete. The histories remain,
+   * because leader tasks do not run in this test.
    */
   @Test
   void untilItsHistoriesAreGoneTheNameOfADeletedOneIsNotFree() {
@@ -198,7 +198,7 @@ class NamespacesResourceTest {
         .statusCode(200)
         .body(its + ".items", equalTo(2))
         .body(its + ".services", equalTo(1));
-    assertNull(counted.header("ETag"), "counts change without the list");
+    assertNull(counted.header("ETag"), "counts change without a new list revision");
     Http.put(name, "d", "x");
     given().get(ALL + "?counts=true&limit=1000").then().body(its + ".items", equalTo(3));
     given().get(ALL + "?limit=1000").then().body(its, not(hasKey("items")));
@@ -279,7 +279,7 @@ class NamespacesResourceTest {
         .accept("application/xml")
         .get(ALL)
         .then()
-        .statusCode(200) // Accept chooses between an answer and a stream, nothing else
+        .statusCode(200) // Accept only chooses between JSON and a stream.
         .contentType("application/json");
     given().get("/api/v1/ping").then().statusCode(200).body("pong", equalTo(true));
   }
@@ -292,7 +292,7 @@ class NamespacesResourceTest {
         .then()
         .statusCode(400);
     given().request("INVENTED", "/api/v1/ping").then().statusCode(405);
-    // Requests are counted after they are answered.
+    // Requests are counted after the response is sent.
     Http.await("the first is counted", () -> meters().contains("uri=\"/refused\""));
     Http.await("the second is counted", () -> meters().contains("method=\"OTHER\""));
     String meters = meters();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Other tests write into the same tree: each of these looks for an author of its own. */
+/** Other tests write to the same store, so each test filters by its own author. */
 @QuarkusTest
 class ChangesResourceTest extends WaitingRequests {
   private static final String CHANGES = Http.API + "/changes";

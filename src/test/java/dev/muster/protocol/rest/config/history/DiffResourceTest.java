@@ -179,7 +179,7 @@ class DiffResourceTest {
     publish(namespace, "x", "text/plain", "line\n".repeat(100_000));
     publish(namespace, "x", "text/plain", "line\n".repeat(100_000) + "last\n");
     String answer = diff(namespace, "x", "?context=0&rows=true").extract().asString();
-    // REST Assured would take longer to read it than the server does to compare.
+    // REST Assured would take longer to parse the response than the server takes to diff.
     assertEquals(100_001, new ObjectMapper().readTree(answer).path("rows").size());
   }
 

@@ -129,7 +129,7 @@ class HistoryResourceTest {
     given().get(Http.item(namespace, "x") + "?at=2999-01-01T00:00:00Z").then().body(equalTo("two"));
     String then =
         given().get(Http.item(namespace, "x") + "?at=" + first).then().extract().asString();
-    assertTrue(then.equals("one") || then.equals("two"), then); // both may be of one millisecond
+    assertTrue(then.equals("one") || then.equals("two"), then); // Both may share a millisecond.
     given()
         .get(Http.item(namespace, "x") + "?at=" + before)
         .then()
@@ -225,7 +225,7 @@ class HistoryResourceTest {
     assertTrue(
         kept >= ConfigLimits.RELEASES_KEPT_DEFAULT
             && kept <= ConfigLimits.RELEASES_KEPT_DEFAULT + 17,
-        "kept " + kept);
+        "retained " + kept);
     given().get(Http.item(namespace, "x") + "?release=1").then().statusCode(404);
     given().delete("/api/v1/namespaces/" + namespace + "?force=true").then().statusCode(200);
     given().get(history(namespace, "x")).then().statusCode(404);
@@ -291,6 +291,6 @@ class HistoryResourceTest {
             .extract()
             .<java.util.List<Integer>>path("releases.release")
             .size();
-    assertTrue(kept >= 2 && kept <= 2 + 17, "kept " + kept);
+    assertTrue(kept >= 2 && kept <= 2 + 17, "retained " + kept);
   }
 }

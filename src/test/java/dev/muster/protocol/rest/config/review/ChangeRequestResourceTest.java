@@ -32,7 +32,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** On a node that asks for tokens: who approves what has to be known. */
+/** Runs with authentication, because approvals need the reviewer's identity. */
 @QuarkusTest
 @TestProfile(TokensOnly.class)
 class ChangeRequestResourceTest {
@@ -57,9 +57,9 @@ class ChangeRequestResourceTest {
   @BeforeEach
   void demandReview() throws IOException {
     Path file = data.resolve("admin-token");
-    Http.await("the first token is there", () -> Files.exists(file));
+    Http.await("the admin token exists", () -> Files.exists(file));
     admin = Files.readString(file).trim();
-    Http.await("it counts", () -> as(admin).get(Http.API + "/access/me").statusCode() == 200);
+    Http.await("the token works", () -> as(admin).get(Http.API + "/access/me").statusCode() == 200);
     String own = "reviewed-" + Long.toString(System.nanoTime(), 36);
     namespace = Http.API + "/namespaces/" + own;
     requests = namespace + "/change-requests";
@@ -287,7 +287,7 @@ class ChangeRequestResourceTest {
         .body("records[0].facts.approvals", equalTo("0"));
   }
 
-  /** Who may do everything still needs somebody else. */
+  /** Even an administrator needs another reviewer. */
   @Test
   void nobodyApprovesTheirOwn() {
     String request = request(admin, CHANGES);
@@ -377,7 +377,7 @@ class ChangeRequestResourceTest {
     assertEquals("max: 2", read("web/limits.yaml"));
   }
 
-  /** That it then is, other tests see: nobody leads here. */
+  /** Leader tasks do not run here, so ScheduledRequestsTest covers the publication itself. */
   @Test
   void aRequestIsGivenATimeOnceItCouldBePublished() {
     String request = request(ann, CHANGES);
@@ -405,7 +405,7 @@ class ChangeRequestResourceTest {
     request(ann, other);
     Map<String, String> missed = Map.of("version", "1", "missed", "it has 0 of 1 approvals");
     var path = dev.muster.config.review.ChangeRequest.of(own, 3);
-    store // as the leader does
+    store // Record the failure as the leader would.
         .submit(
             new Command.Transact(
                 List.of(), List.of(new Change.SetAttributes(path, Change.attributes(missed)))))

@@ -121,7 +121,8 @@ class RolloutResourceTest extends WaitingRequests {
     assertEquals("max: 1", back.body());
     assertEquals(etag, back.headers().firstValue("ETag").orElseThrow());
     Http.put(namespace, ITEM, "max: 3");
-    assertEquals("max: 3", web.get(40, TimeUnit.SECONDS).body(), "the first that it hears of");
+    assertEquals(
+        "max: 3", web.get(40, TimeUnit.SECONDS).body(), "the first change that this client sees");
   }
 
   private CompletableFuture<HttpResponse<String>> poll(String etag, String client) {
@@ -143,7 +144,7 @@ class RolloutResourceTest extends WaitingRequests {
     assertEquals(400, get("Muster-Labels", "zone").statusCode());
 
     given().post(rollout + "?percent=0").then().statusCode(200);
-    assertEquals("max: 1", read("Muster-Labels", "zone=a"), "nobody, for the time being");
+    assertEquals("max: 1", read("Muster-Labels", "zone=a"), "0 percent targets no client");
     given().post(rollout + "?percent=100&where=").then().statusCode(200);
     assertEquals("max: 2", read());
     given().post(rollout + "?percent=0&addresses=127.0.0.0/8,::1").then().statusCode(200);
@@ -228,7 +229,9 @@ class RolloutResourceTest extends WaitingRequests {
         .body("detail", containsString("only 3 named client(s)"));
     begin("?count=2", "max: 2").statusCode(201);
     given().get(rollout).then().body("rollout.clients", hasSize(2));
-    Http.await("two are told", () -> waiting.stream().filter(each -> each.isDone()).count() == 2);
+    Http.await(
+        "two polls have returned",
+        () -> waiting.stream().filter(each -> each.isDone()).count() == 2);
     given().post(rollout + "?promote=true").then().statusCode(200);
     for (CompletableFuture<HttpResponse<String>> each : waiting) {
       assertEquals("max: 2", each.get(40, TimeUnit.SECONDS).body());
@@ -326,7 +329,7 @@ class RolloutResourceTest extends WaitingRequests {
       String path = Http.API + "/rollouts?state=halted&limit=" + limit + cursor;
       JsonPath page = given().get(path).then().statusCode(200).extract().jsonPath();
       for (Map<String, Object> each : page.<Map<String, Object>>getList("rollouts")) {
-        if (namespaces.contains(each.get("namespace"))) { // other tests halt some, too
+        if (namespaces.contains(each.get("namespace"))) { // Other tests also halt rollouts.
           Map<?, ?> line = (Map<?, ?>) each.get("rollout");
           found.add(each.get("namespace") + " " + line.get("name") + " " + line.get("why"));
         }
