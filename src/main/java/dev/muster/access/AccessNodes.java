@@ -2,6 +2,7 @@ package dev.muster.access;
 
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
@@ -11,7 +12,23 @@ public final class AccessNodes {
   /** What it is below. */
   public static final Path PATH = Path.of("/muster/access");
 
+  public static final Path TOKENS = PATH.child("tokens");
+  public static final Path USERS = PATH.child("users");
+
+  // The names of attributes of token, user and session nodes.
+  public static final String ROLES = "roles";
+  public static final String CREATED_BY = "created-by";
+  public static final String LAST_USED = "last-used";
+  public static final String LAST_SIGN_IN = "last-sign-in";
+  public static final String BROWSERS = "browsers";
+
   private AccessNodes() {}
+
+  /** Returns the names of the roles that are assigned to a token's or user's node. */
+  public static List<String> roles(Node node) {
+    String roles = node.attributes().getOrDefault(ROLES, "");
+    return roles.isEmpty() ? List.of() : List.of(roles.split(",", -1));
+  }
 
   /**
    * Whether two states of a node let the same people do the same. When and with which browser they
@@ -37,6 +54,6 @@ public final class AccessNodes {
   }
 
   private static PSortedMap<String, String> rights(Node node) {
-    return node.attributes().minus(Uses.LAST_USED).minus(User.LAST_SIGN_IN).minus(SignIns.BROWSERS);
+    return node.attributes().minus(LAST_USED).minus(LAST_SIGN_IN).minus(BROWSERS);
   }
 }

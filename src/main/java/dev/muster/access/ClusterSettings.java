@@ -95,8 +95,7 @@ public final class ClusterSettings {
           return new Step.Submit<>(
               new Command.Transact(
                   List.of(
-                      AccessErrors.demand(
-                          precondition, "the cluster configuration", PATH, present)),
+                      AccessWrites.guard(precondition, "the cluster configuration", PATH, present)),
                   changes),
               done -> done.revision());
         });

@@ -12,8 +12,10 @@ import java.util.Locale;
  * @param unassigned the names from the identity provider, if none of them has a role
  */
 public record Identity(Kind kind, String name, List<String> roles, List<Holder> unassigned) {
+  public static final String ADMIN_ROLE = "admin";
+
   /** Whoever reaches a node that answers without tokens. */
-  public static final Identity ANYONE = new Identity(Kind.ANYONE, "", List.of(Role.ADMIN.name()));
+  public static final Identity ANYONE = new Identity(Kind.ANYONE, "", List.of(ADMIN_ROLE));
 
   /** How an identity is known. */
   public enum Kind {

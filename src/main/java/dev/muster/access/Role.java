@@ -23,7 +23,10 @@ public record Role(String name, String description, List<Grant> grants, List<Hol
 
   /** Everything. */
   public static final Role ADMIN =
-      new Role("admin", "Full access", List.of(new Grant(EnumSet.allOf(Verb.class), Address.ALL)));
+      new Role(
+          Identity.ADMIN_ROLE,
+          "Full access",
+          List.of(new Grant(EnumSet.allOf(Verb.class), Address.ALL)));
 
   /** Reads everything but who has access, and what was done by force. */
   public static final Role READER =

@@ -1,15 +1,14 @@
 package dev.muster.access;
 
 import dev.muster.audit.Act;
-import dev.muster.audit.AuditTrail;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.Precondition;
 import dev.muster.store.replicated.Step;
@@ -52,7 +51,7 @@ public final class Roles {
           Node all = state.tree().find(PATH);
           Node present = all == null ? null : all.child(role.name());
           Guard asSeen =
-              AccessErrors.demand(precondition, "the role '" + role.name() + "'", path, present);
+              AccessWrites.guard(precondition, "the role '" + role.name() + "'", path, present);
           if (present == null && all != null && all.children().size() >= AccessLimits.ROLES_MAX) {
             throw new MusterException(
                 ErrorCode.TOO_MANY_TOKENS,
@@ -65,9 +64,8 @@ public final class Roles {
                   ? new Change.Create(
                       path, role.lines(), role.attributes(), Life.persistent(), false)
                   : new Change.Put(path, role.lines(), role.attributes()));
-          changes.addAll(AuditTrail.record(state, act));
           return new Step.Submit<>(
-              new Command.Transact(List.of(asSeen), changes),
+              AccessWrites.audited(state, act, List.of(asSeen), changes),
               done -> new Written(role, present == null, done.revision()));
         });
   }
@@ -78,18 +76,17 @@ public final class Roles {
         PATH,
         state -> {
           demandOwn(name);
-          demand(state, name, new ArrayList<>());
+          get(state, name); // Fails if the role does not exist.
           Path path = PATH.child(name);
           List<Guard> guards = new ArrayList<>();
           guards.add(
-              AccessErrors.demand(
+              AccessWrites.guard(
                   precondition, "the role '" + name + "'", path, state.tree().find(path)));
-          demandUnused(state, Tokens.PATH, "token", name, guards);
-          demandUnused(state, Users.PATH, "user", name, guards);
-          List<Change> changes = new ArrayList<>();
-          changes.add(new Change.Delete(path));
-          changes.addAll(AuditTrail.record(state, act));
-          return new Step.Submit<>(new Command.Transact(guards, changes), done -> done.revision());
+          demandUnused(state, AccessNodes.TOKENS, "token", name, guards);
+          demandUnused(state, AccessNodes.USERS, "user", name, guards);
+          List<Change> changes = List.of(new Change.Delete(path));
+          return new Step.Submit<>(
+              AccessWrites.audited(state, act, guards, changes), Reply.Done::revision);
         });
   }
 
@@ -117,7 +114,7 @@ public final class Roles {
     all.children()
         .forEach(
             (holder, node) -> {
-              if (Token.roles(node).contains(name)) {
+              if (AccessNodes.roles(node).contains(name)) {
                 throw new MusterException(
                     ErrorCode.ROLE_IN_USE,
                     "Role '" + name + "' is still assigned to " + what + " '" + holder + "'.");

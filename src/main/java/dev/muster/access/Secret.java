@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param name of the token, or of the user
  * @param random the hexadecimal digits
  */
-record Secret(String prefix, String name, String random) {
+public record Secret(String prefix, String name, String random) {
   static final String TOKEN = "muster_";
 
   /** Of a user who has signed in. */
@@ -28,14 +28,14 @@ record Secret(String prefix, String name, String random) {
   private static final int BYTES = 20;
   private static final HexFormat HEX = HexFormat.of();
 
-  static Secret create(String prefix, String name, SecureRandom source) {
+  public static Secret create(String prefix, String name, SecureRandom source) {
     byte[] bytes = new byte[BYTES];
     source.nextBytes(bytes);
     return new Secret(prefix, name, HEX.formatHex(bytes));
   }
 
   /** Reads what a client sent; null if it has not the form of a secret for this. */
-  static @Nullable Secret parse(String prefix, String text) {
+  public static @Nullable Secret parse(String prefix, String text) {
     int digits = text.length() - 2 * BYTES;
     if (!text.startsWith(prefix) || digits <= prefix.length() || text.charAt(digits - 1) != '_') {
       return null;
@@ -45,7 +45,7 @@ record Secret(String prefix, String name, String random) {
   }
 
   /** What is kept of it. */
-  String digest() {
+  public String digest() {
     try {
       byte[] bytes = random.getBytes(StandardCharsets.UTF_8);
       return HEX.formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
@@ -61,7 +61,7 @@ record Secret(String prefix, String name, String random) {
   }
 
   /** As its owner writes it. */
-  String text() {
+  public String text() {
     return prefix + name + '_' + random;
   }
 

@@ -35,7 +35,6 @@ import org.pcollections.TreePMap;
  */
 public final class SignIns {
   private static final String ENDS = "ends";
-  static final String BROWSERS = "browsers";
 
   private final ReplicatedStore store;
   private final Steps steps;
@@ -204,7 +203,7 @@ public final class SignIns {
   }
 
   private static List<String> browsers(Node user) {
-    return Arrays.asList(user.attributes().getOrDefault(BROWSERS, "").split(",", -1));
+    return Arrays.asList(user.attributes().getOrDefault(AccessNodes.BROWSERS, "").split(",", -1));
   }
 
   /**
@@ -233,8 +232,8 @@ public final class SignIns {
           Secret browser = known == null ? newBrowser : known;
           PSortedMap<String, String> attributes =
               user.attributes()
-                  .plus(User.LAST_SIGN_IN, Long.toString(now))
-                  .plus(BROWSERS, String.join(",", with(browser, browsers(user))));
+                  .plus(AccessNodes.LAST_SIGN_IN, Long.toString(now))
+                  .plus(AccessNodes.BROWSERS, String.join(",", with(browser, browsers(user))));
           List<Change> changes = new ArrayList<>();
           if (renewal == null) {
             changes.addAll(forgetOld(path, user, now));

@@ -1,7 +1,6 @@
 package dev.muster.access;
 
 import dev.muster.store.core.Node;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
@@ -21,25 +20,18 @@ public record Token(
     String createdBy,
     @Nullable Long expiresMillis,
     @Nullable Long lastUsedMillis) {
-  static final String ROLES = "roles";
-  static final String CREATED_BY = "created-by";
+
   static final String EXPIRES = "expires";
 
-  static Token of(String name, Node node) {
+  public static Token of(String name, Node node) {
     PSortedMap<String, String> attributes = node.attributes();
     return new Token(
         name,
-        roles(node),
+        AccessNodes.roles(node),
         node.stat().createdMillis(),
-        attributes.getOrDefault(CREATED_BY, ""),
+        attributes.getOrDefault(AccessNodes.CREATED_BY, ""),
         millis(attributes.get(EXPIRES)),
-        millis(attributes.get(Uses.LAST_USED)));
-  }
-
-  /** The roles that a node gives to whoever it is about. */
-  static List<String> roles(Node node) {
-    String roles = node.attributes().getOrDefault(ROLES, "");
-    return roles.isEmpty() ? List.of() : Arrays.asList(roles.split(",", -1));
+        millis(attributes.get(AccessNodes.LAST_USED)));
   }
 
   private static @Nullable Long millis(@Nullable String text) {

@@ -1,7 +1,6 @@
 package dev.muster.access;
 
 import dev.muster.audit.Act;
-import dev.muster.audit.AuditTrail;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
@@ -12,6 +11,7 @@ import dev.muster.store.core.Life;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.Step;
@@ -20,6 +20,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,7 @@ public final class Tokens {
   public static final String PREFIX = Secret.TOKEN;
 
   /** Where they are; exists from the first one on, and stays. */
-  public static final Path PATH = Path.of("/muster/access/tokens");
+  public static final Path PATH = AccessNodes.TOKENS;
 
   private static final String DIGEST = "sha256";
 
@@ -196,17 +197,16 @@ public final class Tokens {
     Long expires = wish.seconds() == null ? null : now + wish.seconds() * 1_000;
     PSortedMap<String, String> attributes =
         TreePMap.singleton(DIGEST, secret.digest())
-            .plus(Token.ROLES, String.join(",", wish.roles()))
-            .plus(Token.CREATED_BY, act.author());
+            .plus(AccessNodes.ROLES, String.join(",", wish.roles()))
+            .plus(AccessNodes.CREATED_BY, act.author());
     if (expires != null) {
       attributes = attributes.plus(Token.EXPIRES, expires.toString());
     }
     Path path = PATH.child(wish.name());
     changes.add(new Change.Create(path, Bytes.EMPTY, attributes, Life.persistent(), false));
-    changes.addAll(AuditTrail.record(state, act));
     Token token = new Token(wish.name(), wish.roles(), now, act.author(), expires, null);
     return new Step.Submit<>(
-        new Command.Transact(guards, changes),
+        AccessWrites.audited(state, act, guards, changes),
         done -> new Created(token, secret.text(), done.revision()));
   }
 
@@ -269,11 +269,9 @@ public final class Tokens {
         PATH,
         state -> {
           find(state, name);
-          List<Change> changes = new ArrayList<>();
-          changes.add(new Change.Delete(PATH.child(name)));
-          changes.addAll(AuditTrail.record(state, act));
+          List<Change> changes = List.of(new Change.Delete(PATH.child(name)));
           return new Step.Submit<>(
-              new Command.Transact(List.of(), changes), done -> done.revision());
+              AccessWrites.audited(state, act, List.of(), changes), Reply.Done::revision);
         });
   }
 
@@ -292,14 +290,9 @@ public final class Tokens {
     return Token.of(name, node);
   }
 
-  /** Some of the tokens, by name, after one; {@code ""} for the first ones. */
-  public static List<Token> page(State state, String afterName, int limit) {
+  /** Returns the nodes of all tokens by name. */
+  public static NavigableMap<String, Node> nodes(State state) {
     Node all = state.tree().find(PATH);
-    return all == null
-        ? List.of()
-        : all.children().tailMap(afterName, false).entrySet().stream()
-            .limit(limit)
-            .map((Map.Entry<String, Node> token) -> Token.of(token.getKey(), token.getValue()))
-            .toList();
+    return all == null ? TreePMap.empty() : all.children();
   }
 }

@@ -23,17 +23,16 @@ public record User(
     @Nullable Long lastSignInMillis,
     long revision) {
   static final String DISABLED = "disabled";
-  static final String LAST_SIGN_IN = "last-sign-in";
 
-  static User of(String name, Node node) {
+  public static User of(String name, Node node) {
     PSortedMap<String, String> attributes = node.attributes();
-    String lastSignIn = attributes.get(LAST_SIGN_IN);
+    String lastSignIn = attributes.get(AccessNodes.LAST_SIGN_IN);
     return new User(
         name,
-        Token.roles(node),
+        AccessNodes.roles(node),
         attributes.containsKey(DISABLED),
         node.stat().createdMillis(),
-        attributes.getOrDefault(Token.CREATED_BY, ""),
+        attributes.getOrDefault(AccessNodes.CREATED_BY, ""),
         lastSignIn == null ? null : Long.valueOf(lastSignIn),
         node.stat().modifiedRevision());
   }

@@ -1,17 +1,16 @@
 package dev.muster.access;
 
 import dev.muster.audit.Act;
-import dev.muster.audit.AuditTrail;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Command;
 import dev.muster.store.core.Guard;
 import dev.muster.store.core.Life;
 import dev.muster.store.core.Limits;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.Precondition;
 import dev.muster.store.replicated.ReplicatedStore;
@@ -19,7 +18,7 @@ import dev.muster.store.replicated.Step;
 import dev.muster.store.replicated.Steps;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +32,7 @@ import org.pcollections.TreePMap;
  */
 public final class Users {
   /** Where they are. Below each are their sign-ins. */
-  public static final Path PATH = Path.of("/muster/access/users");
+  public static final Path PATH = AccessNodes.USERS;
 
   static final String PASSWORD = "password";
 
@@ -132,7 +131,7 @@ public final class Users {
           Path path = PATH.child(wish.name());
           Node present = node(state, wish.name());
           Guard asSeen =
-              AccessErrors.demand(precondition, "the user '" + wish.name() + "'", path, present);
+              AccessWrites.guard(precondition, "the user '" + wish.name() + "'", path, present);
           if (present == null && hash == null) {
             throw unknown(wish.name()); // any more
           }
@@ -147,9 +146,9 @@ public final class Users {
           }
           PSortedMap<String, String> attributes =
               present == null
-                  ? TreePMap.singleton(Token.CREATED_BY, act.author())
+                  ? TreePMap.singleton(AccessNodes.CREATED_BY, act.author())
                   : present.attributes();
-          attributes = attributes.plus(Token.ROLES, String.join(",", wish.roles()));
+          attributes = attributes.plus(AccessNodes.ROLES, String.join(",", wish.roles()));
           Boolean disabled = wish.disabled();
           if (disabled != null) {
             attributes =
@@ -169,9 +168,8 @@ public final class Users {
               changes.addAll(signOut(path, present));
             }
           }
-          changes.addAll(AuditTrail.record(state, act));
           return new Step.Submit<>(
-              new Command.Transact(guards, changes),
+              AccessWrites.audited(state, act, guards, changes),
               done -> new Written(present == null, drawn, done.revision()));
         });
   }
@@ -200,12 +198,10 @@ public final class Users {
           find(state, name);
           Path path = PATH.child(name);
           Guard asSeen =
-              AccessErrors.demand(precondition, "the user '" + name + "'", path, node(state, name));
-          List<Change> changes = new ArrayList<>();
-          changes.add(new Change.DeleteSubtree(path));
-          changes.addAll(AuditTrail.record(state, act));
+              AccessWrites.guard(precondition, "the user '" + name + "'", path, node(state, name));
+          List<Change> changes = List.of(new Change.DeleteSubtree(path));
           return new Step.Submit<>(
-              new Command.Transact(List.of(asSeen), changes), done -> done.revision());
+              AccessWrites.audited(state, act, List.of(asSeen), changes), Reply.Done::revision);
         });
   }
 
@@ -232,14 +228,9 @@ public final class Users {
     return new MusterException(ErrorCode.UNKNOWN_USER, "User '" + name + "' does not exist.");
   }
 
-  /** Some of the users, by name, after one; {@code ""} for the first ones. */
-  public static List<User> page(State state, String afterName, int limit) {
+  /** Returns the nodes of all users by name. */
+  public static NavigableMap<String, Node> nodes(State state) {
     Node all = state.tree().find(PATH);
-    return all == null
-        ? List.of()
-        : all.children().tailMap(afterName, false).entrySet().stream()
-            .limit(limit)
-            .map((Map.Entry<String, Node> user) -> User.of(user.getKey(), user.getValue()))
-            .toList();
+    return all == null ? TreePMap.empty() : all.children();
   }
 }

@@ -12,7 +12,6 @@ import java.util.List;
 
 /** Notes when something was last used; not each time, for every note is an entry of the log. */
 final class Uses {
-  static final String LAST_USED = "last-used";
 
   private final ReplicatedStore store;
 
@@ -26,7 +25,7 @@ final class Uses {
 
   /** Once an hour; once a minute as long as it fails, which may be for long. */
   void note(Path path, Node node, long now) {
-    String lastUsed = node.attributes().get(LAST_USED);
+    String lastUsed = node.attributes().get(AccessNodes.LAST_USED);
     if (lastUsed != null && now - Long.parseLong(lastUsed) < AccessLimits.LAST_USED_MILLIS) {
       return;
     }
@@ -42,6 +41,6 @@ final class Uses {
                 List.of(new Guard.Created(path, node.stat().createdRevision())),
                 List.of(
                     new Change.SetAttributes(
-                        path, node.attributes().plus(LAST_USED, Long.toString(now))))));
+                        path, node.attributes().plus(AccessNodes.LAST_USED, Long.toString(now))))));
   }
 }

@@ -7,7 +7,6 @@ import dev.muster.access.Holders;
 import dev.muster.access.RateLimiter;
 import dev.muster.access.Roles;
 import dev.muster.access.SignIns;
-import dev.muster.access.SsoSessions;
 import dev.muster.access.Tokens;
 import dev.muster.access.Users;
 import dev.muster.protocol.http.TrustedProxies;
@@ -19,7 +18,7 @@ import java.util.List;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jboss.logging.Logger;
 
-/** Makes what decides who may do what. */
+/** Creates the authentication, authorization and rate limiting components. */
 class AccessProducer {
   private static final Logger LOG = Logger.getLogger("muster");
 
@@ -55,12 +54,6 @@ class AccessProducer {
   @Singleton
   SignIns signIns(Users users, ReplicatedStore store, Steps steps) {
     return new SignIns(users, store, steps, System::currentTimeMillis);
-  }
-
-  @Produces
-  @Singleton
-  SsoSessions ssoSessions(Steps steps) {
-    return new SsoSessions(steps);
   }
 
   @Produces

@@ -1,6 +1,5 @@
 package dev.muster.boot;
 
-import dev.muster.coordination.recipe.Barriers;
 import dev.muster.coordination.recipe.Counters;
 import dev.muster.coordination.recipe.DoubleBarriers;
 import dev.muster.coordination.recipe.Groups;
@@ -11,7 +10,7 @@ import dev.muster.store.replicated.Turns;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
-/** Makes the services of counters, queues, groups and barriers: none knows another's places. */
+/** Creates the counters, queues, groups and double barriers, each with its own write queue. */
 class RecipeProducer {
   @Produces
   @Singleton
@@ -29,12 +28,6 @@ class RecipeProducer {
   @Singleton
   Groups groups(ReplicatedStore store) {
     return new Groups(steps(store));
-  }
-
-  @Produces
-  @Singleton
-  Barriers barriers(ReplicatedStore store) {
-    return new Barriers(steps(store));
   }
 
   @Produces

@@ -1,5 +1,6 @@
 package dev.muster.coordination;
 
+import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import java.util.regex.Pattern;
 
@@ -56,7 +57,13 @@ public final class CoordinationLimits {
    */
   public static String checkName(String what, String name) {
     if (!NAME.matcher(name).matches()) {
-      throw CoordinationErrors.invalidName(what);
+      throw new MusterException(
+          ErrorCode.INVALID_NAME,
+          "The "
+              + what
+              + " name must be 1 to "
+              + NAME_LENGTH_MAX
+              + " characters from A-Z a-z 0-9 . _ - and start with a letter or digit.");
     }
     return name;
   }

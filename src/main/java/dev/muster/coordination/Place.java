@@ -1,5 +1,6 @@
 package dev.muster.coordination;
 
+import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Guard;
@@ -58,9 +59,15 @@ public record Place(String namespace, String collection, String name) {
    */
   public @Nullable Node find(State state) {
     if (!NamespaceNodes.exists(state, namespace)) {
-      throw CoordinationErrors.unknownNamespace(namespace);
+      throw unknownNamespace();
     }
     return state.tree().find(path());
+  }
+
+  public MusterException unknownNamespace() {
+    return new MusterException(
+        ErrorCode.UNKNOWN_NAMESPACE,
+        "Namespace '" + namespace + "' does not exist. Create it first.");
   }
 
   /** That all of it is as it was in this state. */

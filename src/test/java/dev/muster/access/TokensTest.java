@@ -133,9 +133,7 @@ class TokensTest {
     now += 31 * DAY;
     create("last", null);
     refused(ErrorCode.UNKNOWN_TOKEN, () -> Tokens.find(store.local(), "expiring"));
-    assertEquals(
-        List.of("last", "next"),
-        Tokens.page(store.local(), "", 10).stream().map(Token::name).toList());
+    assertEquals(List.of("last", "next"), List.copyOf(Tokens.nodes(store.local()).keySet()));
   }
 
   @Test

@@ -1,8 +1,8 @@
 package dev.muster.coordination.recipe;
 
-import dev.muster.coordination.CoordinationErrors;
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.Place;
+import dev.muster.coordination.Primitives;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
@@ -128,7 +128,7 @@ public final class Counters {
 
   private static RuntimeException notAdded(Place place, long delta, Reply.Refused refused) {
     if (refused.index() == 0) {
-      return CoordinationErrors.unknownNamespace(place.namespace());
+      return place.unknownNamespace();
     }
     if (refused.why() != Refusal.NUMBER_OVERFLOW) {
       return new RejectedException(refused);
@@ -190,7 +190,7 @@ public final class Counters {
 
   /** The counter that the last change of a transaction left. */
   private static Counter counter(long value, Reply.Done done) {
-    return new Counter(value, Recipes.lastStat(done).modifiedRevision());
+    return new Counter(value, Primitives.lastStat(done).modifiedRevision());
   }
 
   /**
@@ -231,26 +231,23 @@ public final class Counters {
   private static void demand(Place place, Counter counter, Precondition precondition) {
     long actual = counter.modifiedRevision();
     if (precondition instanceof Precondition.Absent && counter.isSet()) {
-      throw refused(
-          ErrorCode.ALREADY_EXISTS, "Counter '" + place.name() + "' already exists.", actual);
+      throw new MusterException(
+              ErrorCode.ALREADY_EXISTS, "Counter '" + place.name() + "' already exists.")
+          .withActual(actual);
     }
     boolean differs =
         precondition instanceof Precondition.Modified modified
             ? modified.revision() != actual
             : precondition instanceof Precondition.Present && !counter.isSet();
     if (differs) {
-      throw refused(
-          ErrorCode.REVISION_CONFLICT,
-          "Counter '"
-              + place.name()
-              + (counter.isSet()
-                  ? "' was last modified by revision " + actual + ". Read it again and retry."
-                  : "' does not exist."),
-          actual);
+      throw new MusterException(
+              ErrorCode.REVISION_CONFLICT,
+              "Counter '"
+                  + place.name()
+                  + (counter.isSet()
+                      ? "' was last modified by revision " + actual + ". Read it again and retry."
+                      : "' does not exist."))
+          .withActual(actual);
     }
-  }
-
-  private static MusterException refused(ErrorCode reason, String what, long actual) {
-    return new MusterException(reason, what).with(Map.of("actual", actual));
   }
 }

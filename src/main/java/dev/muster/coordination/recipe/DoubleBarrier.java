@@ -1,8 +1,8 @@
 package dev.muster.coordination.recipe;
 
 import dev.muster.coordination.Place;
+import dev.muster.coordination.Primitives;
 import dev.muster.store.core.Change;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -42,7 +42,7 @@ public final class DoubleBarrier {
     this.node = node;
     long openTo = openTo(node);
     int said = 0;
-    for (Node child : Recipes.children(node, MEMBER).values()) {
+    for (Node child : Primitives.children(node, MEMBER).values()) {
       Member member = Member.of(child);
       (member.revision() <= openTo ? inside : waiting).add(member);
       said = Integer.parseInt(child.attributes().getOrDefault(NEEDED, "0"));
@@ -67,8 +67,8 @@ public final class DoubleBarrier {
    */
   public record Member(long session, long revision, long enteredMillis) {
     static Member of(Node node) {
-      long session = node.stat().life() instanceof Life.Ephemeral owned ? owned.session() : 0;
-      return new Member(session, node.stat().createdRevision(), node.stat().createdMillis());
+      return new Member(
+          Primitives.owner(node), node.stat().createdRevision(), node.stat().createdMillis());
     }
   }
 
@@ -125,20 +125,11 @@ public final class DoubleBarrier {
   }
 
   boolean isInside(long session) {
-    return has(inside, session);
+    return inside.stream().anyMatch(member -> member.session() == session);
   }
 
   boolean isWaiting(long session) {
-    return has(waiting, session);
-  }
-
-  private static boolean has(List<Member> members, long session) {
-    for (Member member : members) {
-      if (member.session() == session) {
-        return true;
-      }
-    }
-    return false;
+    return waiting.stream().anyMatch(member -> member.session() == session);
   }
 
   /** Whether a round can begin with those who wait: the one before has ended by a death. */
@@ -148,7 +139,7 @@ public final class DoubleBarrier {
 
   // ---- changes
 
-  static Path member(Place place, long session) {
+  public static Path member(Place place, long session) {
     return place.path().child(MEMBER + SessionId.format(session));
   }
 

@@ -2,12 +2,12 @@ package dev.muster.coordination.recipe;
 
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.Place;
+import dev.muster.coordination.Primitives;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Life;
-import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
 import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.Step;
@@ -33,11 +33,6 @@ public final class DoubleBarriers {
     this.steps = steps;
   }
 
-  /** The same, submitting by way of another ledger. */
-  public DoubleBarriers over(ReplicatedStore store) {
-    return new DoubleBarriers(steps.over(store));
-  }
-
   /**
    * Where a double barrier is.
    *
@@ -45,11 +40,6 @@ public final class DoubleBarriers {
    */
   public static Place place(String namespace, String name) {
     return new Place(namespace, COLLECTION, CoordinationLimits.checkName("double barrier", name));
-  }
-
-  /** Where a member is, as long as it is one. */
-  public static Path member(Place place, long session) {
-    return DoubleBarrier.member(place, session);
   }
 
   /**
@@ -94,7 +84,7 @@ public final class DoubleBarriers {
 
   private static Step<Standing> enter(State state, Place place, long session, int needed) {
     DoubleBarrier barrier = DoubleBarrier.of(state, place);
-    Recipes.demandSession(state, session);
+    Primitives.demandSession(state, session);
     if (barrier.needed() > 0 && barrier.needed() != needed) {
       throw new MusterException(
               ErrorCode.MEMBERS_DIFFER,
@@ -112,7 +102,7 @@ public final class DoubleBarriers {
           ? open(state, place, barrier, session)
           : new Step.Tell<>(standing(state, place, session));
     }
-    Recipes.demandRoom(
+    Primitives.demandRoom(
         ErrorCode.TOO_MANY_MEMBERS,
         "Double barrier '" + place.name() + "'",
         barrier.members(),
@@ -133,7 +123,7 @@ public final class DoubleBarriers {
     }
     int waiting =
         barrier.canOpen() ? barrier.waiting().size() - needed + 1 : barrier.waiting().size() + 1;
-    return Recipes.submit(
+    return Primitives.submit(
         state,
         place,
         changes,
@@ -148,7 +138,7 @@ public final class DoubleBarriers {
     int needed = barrier.needed();
     boolean mine =
         waiting.subList(0, needed).stream().anyMatch(member -> member.session() == session);
-    return Recipes.submit(
+    return Primitives.submit(
         state,
         place,
         List.of(barrier.open(place)),
@@ -171,7 +161,7 @@ public final class DoubleBarriers {
         state -> {
           DoubleBarrier barrier = DoubleBarrier.of(state, place);
           return barrier.canOpen()
-              ? Recipes.submit(state, place, List.of(barrier.open(place)), done -> true)
+              ? Primitives.submit(state, place, List.of(barrier.open(place)), done -> true)
               : new Step.Tell<>(false);
         });
   }
@@ -184,7 +174,7 @@ public final class DoubleBarriers {
    */
   public static Standing standing(State state, Place place, long session) {
     DoubleBarrier barrier = DoubleBarrier.of(state, place);
-    Recipes.demandSession(state, session);
+    Primitives.demandSession(state, session);
     if (barrier.isInside(session)) {
       return new Standing(
           true, barrier.inside().size(), barrier.needed(), barrier.round(), state.revision());
@@ -213,7 +203,7 @@ public final class DoubleBarriers {
         place.path(),
         state -> {
           DoubleBarrier barrier = DoubleBarrier.of(state, place);
-          Recipes.demandSession(state, session);
+          Primitives.demandSession(state, session);
           boolean inside = barrier.isInside(session);
           if (!inside && !barrier.isWaiting(session)) {
             long asked = round == 0 ? barrier.round() : round;
@@ -225,7 +215,7 @@ public final class DoubleBarriers {
           if (inside && remaining == 0 && barrier.waiting().size() >= barrier.needed()) {
             changes.add(barrier.open(place));
           }
-          return Recipes.submit(
+          return Primitives.submit(
               state,
               place,
               changes,

@@ -2,6 +2,7 @@ package dev.muster.coordination.recipe;
 
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.Place;
+import dev.muster.coordination.Primitives;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
@@ -37,11 +38,6 @@ public final class Groups {
     this.steps = steps;
   }
 
-  /** The same, submitting by way of another ledger. */
-  public Groups over(ReplicatedStore store) {
-    return new Groups(steps.over(store));
-  }
-
   /**
    * Where a group is.
    *
@@ -74,10 +70,9 @@ public final class Groups {
       long joinedRevision,
       long modifiedRevision) {
     public static Member of(String id, Node node) {
-      long session = node.stat().life() instanceof Life.Ephemeral owned ? owned.session() : 0;
       return new Member(
           id,
-          session,
+          Primitives.owner(node),
           node.data(),
           node.stat().createdMillis(),
           node.stat().createdRevision(),
@@ -125,7 +120,7 @@ public final class Groups {
         place.path(),
         state -> {
           Member member = find(state, place, id);
-          Recipes.demandSession(state, session);
+          Primitives.demandSession(state, session);
           if (member == null) {
             demandRoom(state, place);
             Change create =
@@ -139,17 +134,26 @@ public final class Groups {
         });
   }
 
+  /** Returns a member, or fails with {@link ErrorCode#UNKNOWN_MEMBER}. */
+  public static Member get(State state, Place place, String id) {
+    Member member = find(state, place, id);
+    if (member == null) {
+      throw unknown(place, id);
+    }
+    return member;
+  }
+
   private static Step<Joined> joined(State state, Place place, Change change, boolean created) {
-    return Recipes.submit(
+    return Primitives.submit(
         state,
         place,
         List.of(change),
-        done -> new Joined(created, Recipes.lastStat(done).modifiedRevision(), done.revision()));
+        done -> new Joined(created, Primitives.lastStat(done).modifiedRevision(), done.revision()));
   }
 
   private static void demandRoom(State state, Place place) {
     Node group = place.find(state);
-    Recipes.demandRoom(
+    Primitives.demandRoom(
         ErrorCode.TOO_MANY_MEMBERS,
         "Group '" + place.name() + "'",
         group == null ? 0 : group.children().size(),
@@ -181,12 +185,8 @@ public final class Groups {
     return steps.run(
         place.path(),
         state -> {
-          Member member = find(state, place, id);
-          if (member == null) {
-            throw unknown(place, id);
-          }
-          demandOwn(place, member, session);
-          return Recipes.submit(
+          demandOwn(place, get(state, place, id), session);
+          return Primitives.submit(
               state, place, List.of(new Change.Delete(path)), Reply.Done::revision);
         });
   }

@@ -1,8 +1,8 @@
 package dev.muster.coordination.recipe;
 
 import dev.muster.coordination.Place;
+import dev.muster.coordination.Primitives;
 import dev.muster.store.core.Bytes;
-import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.State;
@@ -33,8 +33,8 @@ public final class ItemQueue {
   private final SortedMap<String, Node> claims;
 
   private ItemQueue(@Nullable Node node) {
-    this.items = Recipes.children(node, ITEM);
-    this.claims = Recipes.children(node, CONSUMER);
+    this.items = Primitives.children(node, ITEM);
+    this.claims = Primitives.children(node, CONSUMER);
   }
 
   /**
@@ -62,9 +62,8 @@ public final class ItemQueue {
    */
   public record Claim(long session, String key, long token, long sinceMillis) {
     static Claim of(Node node) {
-      long session = node.stat().life() instanceof Life.Ephemeral owned ? owned.session() : 0;
       return new Claim(
-          session,
+          Primitives.owner(node),
           node.attributes().getOrDefault(HELD, ""),
           node.stat().createdRevision(),
           node.stat().createdMillis());

@@ -2,6 +2,7 @@ package dev.muster.coordination.recipe;
 
 import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.Place;
+import dev.muster.coordination.Primitives;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
@@ -15,7 +16,6 @@ import dev.muster.store.replicated.Step;
 import dev.muster.store.replicated.Steps;
 import dev.muster.store.session.SessionId;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -69,7 +69,7 @@ public final class Queues {
         place.path(),
         state -> {
           ItemQueue queue = ItemQueue.of(state, place);
-          Recipes.demandRoom(
+          Primitives.demandRoom(
               ErrorCode.QUEUE_FULL,
               "Queue '" + place.name() + "'",
               queue.length(),
@@ -81,7 +81,7 @@ public final class Queues {
                   ItemQueue.itemAttributes(contentType),
                   Life.persistent(),
                   false);
-          return Recipes.submit(state, place, List.of(create), Reply.Done::revision);
+          return Primitives.submit(state, place, List.of(create), Reply.Done::revision);
         });
   }
 
@@ -94,7 +94,7 @@ public final class Queues {
         place.path(),
         state -> {
           ItemQueue queue = ItemQueue.of(state, place);
-          Recipes.demandSession(state, session);
+          Primitives.demandSession(state, session);
           ItemQueue.Claim claim = queue.claim(session);
           if (claim != null) {
             return new Step.Tell<>(
@@ -113,11 +113,12 @@ public final class Queues {
                   ItemQueue.claimAttributes(item.key()),
                   new Life.Ephemeral(session),
                   false);
-          return Recipes.submit(
+          return Primitives.submit(
               state,
               place,
               List.of(create),
-              done -> new Taken(item, Recipes.lastStat(done).createdRevision(), done.revision()));
+              done ->
+                  new Taken(item, Primitives.lastStat(done).createdRevision(), done.revision()));
         });
   }
 
@@ -147,26 +148,21 @@ public final class Queues {
         place.path(),
         state -> {
           ItemQueue queue = ItemQueue.of(state, place);
-          Recipes.demandSession(state, session);
+          Primitives.demandSession(state, session);
           ItemQueue.Claim claim = queue.claim(session);
           if (claim == null || claim.token() != token) {
-            throw stale(place, session, token, claim == null ? 0 : claim.token());
+            throw stale(place, session, token, claim == null ? -1 : claim.token());
           }
           List<Change> changes = new ArrayList<>();
           changes.add(new Change.Delete(ItemQueue.claim(place, session)));
           if (!stays) {
             changes.add(new Change.Delete(ItemQueue.item(place, claim.key())));
           }
-          return Recipes.submit(state, place, changes, Reply.Done::revision);
+          return Primitives.submit(state, place, changes, Reply.Done::revision);
         });
   }
 
   private static MusterException stale(Place place, long session, long token, long actual) {
-    Map<String, Object> members = new LinkedHashMap<>();
-    members.put("token", token);
-    if (actual > 0) {
-      members.put("actual", actual);
-    }
     return new MusterException(
             ErrorCode.STALE_TOKEN,
             "Token "
@@ -178,6 +174,7 @@ public final class Queues {
                 + (actual > 0
                     ? " now holds an item with token " + actual + "."
                     : " holds no item. The item was already acknowledged or requeued."))
-        .with(members);
+        .with("token", token)
+        .withActual(actual);
   }
 }

@@ -1,7 +1,9 @@
 package dev.muster.coordination.sync;
 
+import dev.muster.coordination.Primitives;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
+import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Refusal;
 import dev.muster.store.core.Reply;
@@ -20,7 +22,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +61,7 @@ public final class Claims {
 
   private Step<Standing> claim(
       State state, SortedMap<SyncKey, Claim> claims, long session, boolean wait) {
-    Refusals.demandSession(state, session);
+    Primitives.demandSession(state, session);
     Plan plan = new Plan(state);
     int held = 0;
     int waiting = 0;
@@ -129,7 +133,7 @@ public final class Claims {
 
   /** How a session's claim stands in a state. */
   public static Standing standing(State state, Collection<SyncKey> keys, long session) {
-    Refusals.demandSession(state, session);
+    Primitives.demandSession(state, session);
     Map<SyncKey, Long> tokens = new HashMap<>();
     int position = 0;
     for (SyncKey key : keys) {
@@ -183,40 +187,10 @@ public final class Claims {
       long session,
       @Nullable Long token,
       Function<State, List<Change>> record) {
-    return evenIfNobodyCanBeGranted(handsOver -> release(keys, session, token, record, handsOver));
-  }
-
-  /**
-   * What is given back makes room, but a grant takes some: where the data budget is used up, the
-   * one happens without the other, which the leader makes up for as soon as there is room.
-   */
-  private static <T> CompletableFuture<T> evenIfNobodyCanBeGranted(
-      Function<Boolean, CompletableFuture<T>> release) {
-    return release
-        .apply(true)
-        .exceptionallyCompose(
-            failure -> {
-              Throwable cause =
-                  failure instanceof CompletionException && failure.getCause() != null
-                      ? failure.getCause()
-                      : failure;
-              boolean full =
-                  cause instanceof RejectedException refused
-                      && refused.refused().why() == Refusal.DATA_BUDGET;
-              return full ? release.apply(false) : CompletableFuture.failedFuture(cause);
-            });
-  }
-
-  private CompletableFuture<Released> release(
-      Collection<SyncKey> keys,
-      long session,
-      @Nullable Long token,
-      Function<State, List<Change>> record,
-      boolean handsOver) {
-    return step(
+    return stepWithHandover(
         keys,
-        state -> {
-          Refusals.demandSession(state, session);
+        (state, handsOver) -> {
+          Primitives.demandSession(state, session);
           Plan plan = new Plan(state);
           List<SyncKey> released = new ArrayList<>();
           for (SyncKey key : keys) {
@@ -234,7 +208,7 @@ public final class Claims {
             SyncKey first = keys.iterator().next();
             throw token == null
                 ? Refusals.notHeld(first, session)
-                : Refusals.staleToken(first, token);
+                : new Fence(first, token).stale();
           }
           record.apply(state).forEach(plan::add);
           if (handsOver) {
@@ -252,53 +226,48 @@ public final class Claims {
    */
   public CompletableFuture<Standing> withdraw(
       Collection<SyncKey> keys, long session, long request) {
-    return evenIfNobodyCanBeGranted(handsOver -> withdraw(keys, session, request, handsOver))
-        .thenApply(Withdrawn::standing);
-  }
-
-  private CompletableFuture<Withdrawn> withdraw(
-      Collection<SyncKey> keys, long session, long request, boolean handsOver) {
-    return step(
-        keys,
-        state -> {
-          Refusals.demandSession(state, session);
-          Plan plan = new Plan(state);
-          boolean holds = true;
-          boolean waitsOn = true;
-          for (SyncKey key : keys) {
-            Contender waiter = plan.see(key).waiter(session);
-            if (waiter != null && waiter.isOf(request)) {
-              plan.leave(key, waiter);
-            }
-            waitsOn &= waiter != null && !waiter.isOf(request);
-            holds &= plan.see(key).holder(session) != null;
-          }
-          if (holds || waitsOn) {
-            keys.forEach(key -> plan.keep(key, session, request));
-            return tellOrSubmit(
-                state, plan, now -> new Withdrawn(standing(now, keys, session), null));
-          }
-          MusterException refusal = Refusals.notAcquired(state, keys, plan);
-          if (plan.isEmpty()) {
-            throw refusal;
-          }
-          if (handsOver) {
-            plan.settleAll();
-          }
-          return submit(plan, done -> new Withdrawn(null, refusal));
-        });
-  }
-
-  /** What became of a claim: it was granted just before, or it is over. */
-  private record Withdrawn(@Nullable Standing granted, @Nullable MusterException refusal) {
-    Standing standing() {
-      if (granted == null) {
-        throw refusal == null
-            ? new IllegalStateException("The claim was neither granted nor rejected.")
-            : refusal;
-      }
-      return granted;
-    }
+    CompletableFuture<Supplier<Standing>> withdrawn =
+        stepWithHandover(
+            keys,
+            (state, handsOver) -> {
+              Primitives.demandSession(state, session);
+              Plan plan = new Plan(state);
+              boolean holds = true;
+              boolean waitsOn = true;
+              for (SyncKey key : keys) {
+                Contender waiter = plan.see(key).waiter(session);
+                if (waiter != null && waiter.isOf(request)) {
+                  plan.leave(key, waiter);
+                }
+                waitsOn &= waiter != null && !waiter.isOf(request);
+                holds &= plan.see(key).holder(session) != null;
+              }
+              if (holds || waitsOn) {
+                keys.forEach(key -> plan.keep(key, session, request));
+                return tellOrSubmit(
+                    state,
+                    plan,
+                    now -> {
+                      Standing status = standing(now, keys, session);
+                      return () -> status;
+                    });
+              }
+              MusterException refusal = Refusals.notAcquired(state, keys, plan);
+              if (plan.isEmpty()) {
+                throw refusal;
+              }
+              if (handsOver) {
+                plan.settleAll();
+              }
+              // The error is thrown only after the waiter has been removed.
+              return submit(
+                  plan,
+                  done ->
+                      () -> {
+                        throw refusal;
+                      });
+            });
+    return withdrawn.thenApply(Supplier::get);
   }
 
   /**
@@ -306,14 +275,9 @@ public final class Claims {
    * was told: nobody would know that it holds it.
    */
   public CompletableFuture<Boolean> abandon(Collection<SyncKey> keys, long session, long request) {
-    return evenIfNobodyCanBeGranted(handsOver -> abandon(keys, session, request, handsOver));
-  }
-
-  private CompletableFuture<Boolean> abandon(
-      Collection<SyncKey> keys, long session, long request, boolean handsOver) {
-    return step(
+    return stepWithHandover(
         keys,
-        state -> {
+        (state, handsOver) -> {
           Plan plan = new Plan(state);
           for (SyncKey key : keys) {
             Contender holder = plan.see(key).holder(session);
@@ -347,17 +311,19 @@ public final class Claims {
     return step(
         List.of(key),
         state -> {
-          Refusals.demandSession(state, session);
+          Primitives.demandSession(state, session);
           Plan plan = new Plan(state);
           Contender holder = plan.see(key).holder(session);
           if (holder == null) {
             throw token != null
-                ? Refusals.staleToken(key, token)
+                ? new Fence(key, token).stale()
                 : plan.see(key).waiter(session) != null
                     ? Refusals.onlyWaits(key, session)
                     : Refusals.notHeld(key, session);
           }
-          Refusals.demandToken(key, holder, token);
+          if (token != null && holder.revision() != token) {
+            throw new Fence(key, token).stale();
+          }
           if (holder.data().equals(claim.data())) {
             return new Step.Tell<>(state.revision());
           }
@@ -379,9 +345,7 @@ public final class Claims {
             return new Step.Tell<>(state.revision());
           }
           plan.prepare(key);
-          plan.add(
-              new Change.Put(
-                  key.settings(), dev.muster.store.core.Bytes.EMPTY, settings.attributes()));
+          plan.add(new Change.Put(key.settings(), Bytes.EMPTY, settings.attributes()));
           return submit(plan, Reply.Done::revision);
         });
   }
@@ -412,6 +376,30 @@ public final class Claims {
 
   private <T> CompletableFuture<T> step(Collection<SyncKey> keys, Function<State, Step<T>> decide) {
     return steps.run(keys.iterator().next().path(), decide);
+  }
+
+  /**
+   * Runs a write that frees permits and grants them to the next waiters. If the grants exceed the
+   * data budget, runs it again without them; the leader grants the permits once there is space.
+   *
+   * @param decide takes the state and whether to include the grants
+   */
+  private <T> CompletableFuture<T> stepWithHandover(
+      Collection<SyncKey> keys, BiFunction<State, Boolean, Step<T>> decide) {
+    return step(keys, state -> decide.apply(state, true))
+        .exceptionallyCompose(
+            failure -> {
+              Throwable cause =
+                  failure instanceof CompletionException && failure.getCause() != null
+                      ? failure.getCause()
+                      : failure;
+              boolean full =
+                  cause instanceof RejectedException refused
+                      && refused.refused().why() == Refusal.DATA_BUDGET;
+              return full
+                  ? step(keys, state -> decide.apply(state, false))
+                  : CompletableFuture.failedFuture(cause);
+            });
   }
 
   /** Tells how it is, once what is planned is so. */

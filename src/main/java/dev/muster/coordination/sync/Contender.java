@@ -5,10 +5,10 @@ import dev.muster.store.core.Node;
 import dev.muster.store.session.SessionId;
 import java.util.Collections;
 import java.util.HexFormat;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
@@ -98,12 +98,9 @@ public record Contender(
 
   /** {@code a=1,b=2}: neither a comma nor an equals sign is in a name. */
   private static String format(SortedMap<String, Integer> together) {
-    StringBuilder text = new StringBuilder();
-    for (Map.Entry<String, Integer> each : together.entrySet()) {
-      text.append(text.isEmpty() ? "" : ",").append(each.getKey()).append('=');
-      text.append(each.getValue());
-    }
-    return text.toString();
+    return together.entrySet().stream()
+        .map(lock -> lock.getKey() + "=" + lock.getValue())
+        .collect(Collectors.joining(","));
   }
 
   private static SortedMap<String, Integer> together(String text) {

@@ -1,5 +1,10 @@
 package dev.muster.coordination.sync;
 
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.State;
+
 /**
  * What a write demands: that whoever got this token holds the synchronizer still, at the very
  * moment of the write. Tokens are told apart by the log's order, not by clocks: a holder that was
@@ -8,4 +13,28 @@ package dev.muster.coordination.sync;
  * <p>See M. Kleppmann, "How to do distributed locking" (2016), and Chubby's sequencers (Burrows,
  * OSDI 2006, 2.4).
  */
-public record Fence(SyncKey key, long token) {}
+public record Fence(SyncKey key, long token) {
+  /** Returns a guard that holds while the token is current. Fails if the token is already stale. */
+  Guard guard(State state) {
+    Synchronizer sync = Synchronizer.of(state, key);
+    Contender holder = sync.holderOf(token);
+    if (holder == null) {
+      throw stale()
+          .with("actual", sync.holders().stream().map(Contender::revision).limit(16).toList());
+    }
+    return new Guard.Created(key.holder(holder.session()), token);
+  }
+
+  MusterException stale() {
+    return new MusterException(
+            ErrorCode.STALE_TOKEN,
+            "Token "
+                + token
+                + " of "
+                + key
+                + " is stale because its owner is no longer a holder. Acquire a new token and check"
+                + " for changes made in the meantime.")
+        .with(key.kind().text(), key.name())
+        .with("token", token);
+  }
+}

@@ -39,13 +39,15 @@ public final class FencedStore implements ReplicatedStore {
   public CompletableFuture<Applied> propose(Command command) {
     List<Guard> guards;
     try {
-      guards = Fences.guards(store.local(), fences);
+      guards = fenceGuards(store.local());
     } catch (RuntimeException stale) { // or just granted, and not known to this node yet
-      return store
-          .linearizable()
-          .thenCompose(fresh -> carryOut(command, Fences.guards(fresh, fences)));
+      return store.linearizable().thenCompose(fresh -> carryOut(command, fenceGuards(fresh)));
     }
     return carryOut(command, guards);
+  }
+
+  private List<Guard> fenceGuards(State state) {
+    return fences.stream().map(fence -> fence.guard(state)).toList();
   }
 
   private CompletableFuture<Applied> carryOut(Command command, List<Guard> guards) {
@@ -74,8 +76,7 @@ public final class FencedStore implements ReplicatedStore {
       return reply;
     }
     if (refused.index() < fences.size()) {
-      Fence stale = fences.get(refused.index());
-      throw Fences.stale(stale.key(), stale.token(), null);
+      throw fences.get(refused.index()).stale();
     }
     return new Reply.Refused(
         refused.why(),
@@ -97,7 +98,7 @@ public final class FencedStore implements ReplicatedStore {
         .linearizable()
         .thenApply(
             fresh -> {
-              var unused = Fences.guards(fresh, fences); // throws where one is stale
+              var unused = fenceGuards(fresh); // throws where one is stale
               return fresh;
             });
   }

@@ -5,7 +5,6 @@ import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Session;
 import dev.muster.store.core.State;
-import dev.muster.store.session.SessionErrors;
 import dev.muster.store.session.SessionId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,7 +15,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Why claims are refused, in words for people and members for programs. */
 final class Refusals {
@@ -25,18 +23,8 @@ final class Refusals {
 
   private Refusals() {}
 
-  static void demandSession(State state, long session) {
-    if (state.sessions().get(session) == null) {
-      throw SessionErrors.noSession(SessionId.format(session));
-    }
-  }
-
   static void demandPossible(Synchronizer sync, Claim claim) {
-    if (!sync.isDefined()) {
-      throw new MusterException(
-          ErrorCode.UNKNOWN_SEMAPHORE,
-          "The " + sync.key() + " does not exist. Create it by setting its number of permits.");
-    }
+    sync.requireDefined();
     if (claim.permits() > sync.capacity()) {
       throw new MusterException(
               ErrorCode.INVALID_PERMITS,
@@ -123,16 +111,6 @@ final class Refusals {
               "The " + key + " has reached its limit of " + contenders + " holders or waiters.")
           .with(Map.of("actual", contenders, "max", CoordinationLimits.CONTENDERS_MAX));
     }
-  }
-
-  static void demandToken(SyncKey key, Contender holder, @Nullable Long token) {
-    if (token != null && holder.revision() != token) {
-      throw staleToken(key, token);
-    }
-  }
-
-  static MusterException staleToken(SyncKey key, long token) {
-    return Fences.stale(key, token, null);
   }
 
   static MusterException notHeld(SyncKey key, long session) {

@@ -1,5 +1,8 @@
 package dev.muster.coordination.sync;
 
+import dev.muster.coordination.Primitives;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.State;
 import java.util.ArrayList;
@@ -8,7 +11,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,9 +62,13 @@ public final class Synchronizer {
     return node != null && node.child(SyncKey.SETTINGS) != null;
   }
 
-  /** Whether there are permits at all: not of a semaphore that nobody has defined. */
-  public boolean isDefined() {
-    return key.kind() != Kind.SEMAPHORE || settings().permits() != null;
+  /** Fails for a semaphore whose number of permits has not been set. */
+  public void requireDefined() {
+    if (key.kind() == Kind.SEMAPHORE && settings().permits() == null) {
+      throw new MusterException(
+          ErrorCode.UNKNOWN_SEMAPHORE,
+          "The " + key + " does not exist. Create it by setting its number of permits.");
+    }
   }
 
   /** How many permits there are, held or free. */
@@ -74,7 +80,7 @@ public final class Synchronizer {
   /** How many permits may be granted now; fewer than none if a semaphore was made smaller. */
   public long free() {
     long taken = 0;
-    for (Node holder : children(SyncKey.HOLDER).values()) {
+    for (Node holder : Primitives.children(node, SyncKey.HOLDER).values()) {
       taken += Contender.permits(holder);
     }
     for (Embargo embargo : embargoes()) {
@@ -107,7 +113,7 @@ public final class Synchronizer {
 
   /** The holder that a token was given to; absent if there is none any more. */
   public @Nullable Contender holderOf(long token) {
-    for (Map.Entry<String, Node> child : children(SyncKey.HOLDER).entrySet()) {
+    for (Map.Entry<String, Node> child : Primitives.children(node, SyncKey.HOLDER).entrySet()) {
       if (child.getValue().stat().createdRevision() == token) {
         return Contender.of(child.getKey(), child.getValue());
       }
@@ -116,18 +122,18 @@ public final class Synchronizer {
   }
 
   public int holdersCount() {
-    return children(SyncKey.HOLDER).size();
+    return Primitives.children(node, SyncKey.HOLDER).size();
   }
 
   public int waitersCount() {
-    return children(SyncKey.WAITER).size();
+    return Primitives.children(node, SyncKey.WAITER).size();
   }
 
   /** Who is next; absent if nobody waits. */
   public @Nullable Contender head() {
     String oldest = null;
     Node found = null;
-    for (Map.Entry<String, Node> child : children(SyncKey.WAITER).entrySet()) {
+    for (Map.Entry<String, Node> child : Primitives.children(node, SyncKey.WAITER).entrySet()) {
       long revision = child.getValue().stat().createdRevision();
       if (found == null || revision < found.stat().createdRevision()) {
         oldest = child.getKey();
@@ -176,7 +182,7 @@ public final class Synchronizer {
   /** What is kept back of holders that have died. */
   public List<Embargo> embargoes() {
     List<Embargo> inForce = new ArrayList<>();
-    for (Map.Entry<String, Node> child : children(SyncKey.EMBARGO).entrySet()) {
+    for (Map.Entry<String, Node> child : Primitives.children(node, SyncKey.EMBARGO).entrySet()) {
       Embargo embargo = Embargo.of(child.getKey(), child.getValue());
       if (holder(embargo.session()) == null) {
         inForce.add(embargo);
@@ -187,7 +193,8 @@ public final class Synchronizer {
 
   private List<Contender> all(String prefix) {
     List<Contender> found = new ArrayList<>();
-    children(prefix).forEach((name, child) -> found.add(Contender.of(name, child)));
+    Primitives.children(node, prefix)
+        .forEach((name, child) -> found.add(Contender.of(name, child)));
     found.sort(BY_AGE);
     return found;
   }
@@ -195,12 +202,5 @@ public final class Synchronizer {
   private @Nullable Contender one(String name) {
     Node child = node == null ? null : node.child(name);
     return child == null ? null : Contender.of(name, child);
-  }
-
-  /** The character that follows the hyphen ends what begins with the prefix. */
-  private SortedMap<String, Node> children(String prefix) {
-    return node == null
-        ? new java.util.TreeMap<>()
-        : node.children().subMap(prefix, prefix.substring(0, prefix.length() - 1) + '.');
   }
 }

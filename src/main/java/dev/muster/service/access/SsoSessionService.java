@@ -1,6 +1,7 @@
 package dev.muster.service.access;
 
-import dev.muster.access.SsoSessions;
+import dev.muster.access.AccessLimits;
+import dev.muster.access.Secret;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.service.Call;
@@ -8,12 +9,33 @@ import dev.muster.service.Errors;
 import dev.muster.service.Workers;
 import dev.muster.service.watch.BlockingQueries;
 import dev.muster.service.watch.ReadOptions;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Life;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.Reply;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.Step;
+import dev.muster.store.replicated.Steps;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
 
 /**
  * Shares large single sign-on sessions between nodes. It runs before authentication: knowing a
@@ -21,21 +43,58 @@ import java.util.concurrent.CompletionStage;
  */
 @Singleton
 public class SsoSessionService {
-  private final SsoSessions sessions;
+  /** Outside /muster/access, where every refresh would make all open streams reauthorize. */
+  private static final Path PATH = Path.of("/muster/sso-sessions");
+
+  private static final String PREFIX = "muster-sso_";
+
+  private final Steps steps;
+  private final SecureRandom random = new SecureRandom();
   private final BlockingQueries queries;
 
-  SsoSessionService(SsoSessions sessions, BlockingQueries queries) {
-    this.sessions = sessions;
+  SsoSessionService(Steps steps, BlockingQueries queries) {
+    this.steps = steps;
     this.queries = queries;
   }
 
+  /** Returns a new secret for the user who has this subject id at the identity provider. */
   public String newSecret(String subject) {
-    return sessions.newSecret(subject);
+    String user = UUID.nameUUIDFromBytes(subject.getBytes(StandardCharsets.UTF_8)).toString();
+    return Secret.create(PREFIX, user, random).text();
   }
 
   /** Stores a session, and returns the revision to pass to {@link #find}. */
   public Uni<Long> put(String secret, String content, Duration ttl) {
-    return await(sessions.put(secret, content, ttl));
+    Path path = Objects.requireNonNull(path(secret));
+    Path user = path.parent();
+    return await(
+        steps.run(
+            user,
+            state -> {
+              Node sessions = state.tree().find(user);
+              List<Change> changes = new ArrayList<>();
+              changes.add(new Change.Ensure(PATH, Life.persistent()));
+              changes.add(new Change.Ensure(user, Life.container()));
+              if (state.tree().find(path) != null) {
+                changes.add(new Change.Delete(path));
+              } else if (sessions != null
+                  && sessions.children().size() >= AccessLimits.SIGN_INS_OF_USER_MAX) {
+                changes.add(new Change.Delete(user.child(oldest(sessions))));
+              }
+              changes.add(
+                  new Change.Create(
+                      path,
+                      Bytes.utf8(content),
+                      TreePMap.empty(),
+                      new Life.Ttl(ttl.toMillis()),
+                      false));
+              Guard unchanged =
+                  sessions == null
+                      ? new Guard.Absent(user)
+                      : new Guard.Unchanged(user, sessions.stat().subtreeRevision());
+              return new Step.Submit<>(
+                  new Command.Transact(List.of(unchanged), changes), Reply.Done::revision);
+            }));
   }
 
   /** Reads a session once this node has applied the revision that wrote it. */
@@ -49,11 +108,40 @@ public class SsoSessionService {
                     && error.code() == ErrorCode.REVISION_NOT_REACHED)
         .recoverWithUni(
             () -> queries.state(call, new ReadOptions(true, 0, List.of(), Duration.ZERO)))
-        .map(state -> Optional.ofNullable(SsoSessions.find(state, secret)));
+        .map(state -> Optional.ofNullable(content(state, secret)));
   }
 
   public Uni<Void> delete(String secret) {
-    return await(sessions.delete(secret)).replaceWithVoid();
+    Path path = Objects.requireNonNull(path(secret));
+    var delete =
+        new Command.Transact(List.of(new Guard.Exists(path)), List.of(new Change.Delete(path)));
+    CompletableFuture<Boolean> deleted =
+        steps.run(
+            path.parent(),
+            state ->
+                state.tree().find(path) == null
+                    ? new Step.Tell<>(false)
+                    : new Step.Submit<>(delete, done -> true));
+    return await(deleted).replaceWithVoid();
+  }
+
+  /** Returns a session's content, or null if the session has ended. */
+  static @Nullable String content(State state, String secret) {
+    Path path = path(secret);
+    Node session = path == null ? null : state.tree().find(path);
+    return session == null ? null : session.data().utf8();
+  }
+
+  private static String oldest(Node sessions) {
+    return Collections.min(
+            sessions.children().entrySet(),
+            Comparator.comparingLong(session -> session.getValue().stat().createdRevision()))
+        .getKey();
+  }
+
+  private static @Nullable Path path(String text) {
+    Secret secret = Secret.parse(PREFIX, text);
+    return secret == null ? null : PATH.child(secret.name()).child(secret.digest());
   }
 
   private static <T> Uni<T> await(CompletionStage<T> write) {

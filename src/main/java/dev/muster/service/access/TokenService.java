@@ -71,11 +71,8 @@ public class TokenService {
   }
 
   private static TokenPage page(State state, Cursor cursor) {
-    int limit = cursor.limit();
-    List<Token> found = Tokens.page(state, cursor.after(), limit + 1);
-    return new TokenPage(
-        found.stream().limit(limit).map(TokenService::info).toList(),
-        cursor.next(found, limit, Token::name));
+    return cursor.page(
+        Tokens.nodes(state), (name, node) -> info(Token.of(name, node)), TokenPage::new);
   }
 
   private static TokenInfo info(Token token) {

@@ -93,11 +93,8 @@ public class UserService {
   }
 
   private static UserPage page(State state, Cursor cursor) {
-    int limit = cursor.limit();
-    List<User> found = Users.page(state, cursor.after(), limit + 1);
-    return new UserPage(
-        found.stream().limit(limit).map(UserService::info).toList(),
-        cursor.next(found, limit, User::name));
+    return cursor.page(
+        Users.nodes(state), (name, node) -> info(User.of(name, node)), UserPage::new);
   }
 
   private static UserInfo info(User user) {

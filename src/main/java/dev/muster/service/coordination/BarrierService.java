@@ -1,7 +1,8 @@
 package dev.muster.service.coordination;
 
+import dev.muster.coordination.CoordinationLimits;
 import dev.muster.coordination.Place;
-import dev.muster.coordination.recipe.Barriers;
+import dev.muster.coordination.Primitives;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
@@ -11,23 +12,36 @@ import dev.muster.service.watch.Observation;
 import dev.muster.service.watch.ReadOptions;
 import dev.muster.service.watch.StateQuery;
 import dev.muster.service.watch.WatchPoint;
+import dev.muster.store.core.Bytes;
+import dev.muster.store.core.Change;
 import dev.muster.store.core.Node;
+import dev.muster.store.core.Stat;
 import dev.muster.store.core.State;
+import dev.muster.store.replicated.ReplicatedStore;
+import dev.muster.store.replicated.Step;
+import dev.muster.store.replicated.Steps;
+import dev.muster.store.replicated.Turns;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Barriers, which block their waiters from when they are raised until they are lifted. */
 @Singleton
 public class BarrierService {
-  private final Barriers barriers;
+  private static final String COLLECTION = "barriers";
+
+  /** The child node that exists while the barrier is raised. */
+  private static final String RAISED = "raised";
+
+  private final Steps steps;
   private final Places places;
   private final BlockingQueries queries;
 
-  BarrierService(Barriers barriers, Places places, BlockingQueries queries) {
-    this.barriers = barriers;
+  BarrierService(ReplicatedStore store, Places places, BlockingQueries queries) {
+    this.steps = new Steps(store, new Turns());
     this.places = places;
     this.queries = queries;
   }
@@ -38,12 +52,17 @@ public class BarrierService {
 
   public record BarrierPage(List<BarrierStatus> barriers, @Nullable String next) {}
 
+  /** Returns a barrier's key, or fails if the name is invalid. */
+  public static Place place(String namespace, String name) {
+    return new Place(namespace, COLLECTION, CoordinationLimits.checkName("barrier", name));
+  }
+
   public Uni<Versioned<BarrierPage>> list(
       Call call, String namespace, Cursor cursor, ReadOptions options) {
     return places.list(
         call,
         namespace,
-        Barriers.COLLECTION,
+        COLLECTION,
         options,
         (state, all) -> cursor.page(all, BarrierService::ifRaised, BarrierPage::new));
   }
@@ -51,16 +70,16 @@ public class BarrierService {
   public Uni<Versioned<BarrierStatus>> get(Call call, Place place, ReadOptions options) {
     StateQuery<BarrierStatus> query =
         state -> {
-          BarrierStatus status = status(place.name(), Barriers.find(state, place));
+          BarrierStatus status = status(place.name(), place.find(state));
           return Observation.of(status.revision(), () -> status);
         };
-    return places.poll(call, place, options, WatchPoint.node(Barriers.raised(place)), query);
+    return places.poll(call, place, options, WatchPoint.node(place.path().child(RAISED)), query);
   }
 
   /** Returns the barrier once it is lifted or the timeout has passed. */
   public Uni<Versioned<BarrierStatus>> awaitLifted(Call call, Place place, ReadOptions options) {
-    Predicate<State> lifted = state -> Barriers.find(state, place) == null;
-    List<WatchPoint> points = List.of(WatchPoint.node(Barriers.raised(place)));
+    Predicate<State> lifted = state -> !status(place.name(), place.find(state)).raised();
+    List<WatchPoint> points = List.of(WatchPoint.node(place.path().child(RAISED)));
     return call.perform(Action.READ, Places.address(place))
         .run(
             () ->
@@ -75,45 +94,71 @@ public class BarrierService {
                                 ? Uni.createFrom().item(state)
                                 : places.until(call, options.timeout(), lifted, now -> points))
                     .invoke(() -> call.markWaited(options.timeout()))
-                    .map(
-                        state ->
-                            versioned(
-                                state.revision(),
-                                status(place.name(), Barriers.find(state, place)))));
+                    .map(state -> current(state, place)));
   }
 
   public Uni<Versioned<BarrierStatus>> raise(Call call, Place place) {
-    return call.perform(Action.BARRIER_PUT, Places.address(place))
-        .submit(
-            () -> call.fenced(barriers, barriers::over).raise(place),
-            after -> written(place, after).createdIf(after.changed()));
+    Change create = Change.Create.persistent(place.path().child(RAISED), Bytes.EMPTY);
+    return write(
+        call,
+        Action.BARRIER_PUT,
+        place,
+        state -> {
+          Versioned<BarrierStatus> before = current(state, place);
+          return before.get().raised()
+              ? new Step.Tell<>(before)
+              : Primitives.submit(
+                  state,
+                  place,
+                  List.of(create),
+                  done ->
+                      versioned(done.revision(), raised(place.name(), Primitives.lastStat(done)))
+                          .createdIf(true));
+        });
   }
 
   public Uni<Versioned<BarrierStatus>> lift(Call call, Place place) {
-    return call.perform(Action.BARRIER_DELETE, Places.address(place))
-        .submit(
-            () -> call.fenced(barriers, barriers::over).lift(place),
-            after -> written(place, after));
+    Change delete = new Change.Delete(place.path().child(RAISED));
+    return write(
+        call,
+        Action.BARRIER_DELETE,
+        place,
+        state -> {
+          Versioned<BarrierStatus> before = current(state, place);
+          return !before.get().raised()
+              ? new Step.Tell<>(before)
+              : Primitives.submit(
+                  state,
+                  place,
+                  List.of(delete),
+                  done -> versioned(done.revision(), status(place.name(), null)));
+        });
   }
 
-  private static @Nullable BarrierStatus ifRaised(String name, Node node) {
-    BarrierStatus status = status(name, Barriers.find(node));
+  private <T> Uni<Versioned<T>> write(
+      Call call, Action action, Place place, Function<State, Step<Versioned<T>>> decide) {
+    return call.perform(action, Places.address(place))
+        .submit(() -> call.fenced(steps, steps::over).run(place.path(), decide), result -> result);
+  }
+
+  private static @Nullable BarrierStatus ifRaised(String name, Node barrier) {
+    BarrierStatus status = status(name, barrier);
     return status.raised() ? status : null;
   }
 
-  private static BarrierStatus status(String name, @Nullable Node raised) {
+  private static BarrierStatus status(String name, @Nullable Node barrier) {
+    Node raised = barrier == null ? null : barrier.child(RAISED);
     return raised == null
         ? new BarrierStatus(name, false, Versioned.ABSENT, null)
-        : new BarrierStatus(
-            name, true, raised.stat().createdRevision(), raised.stat().createdMillis());
+        : raised(name, raised.stat());
   }
 
-  private static Versioned<BarrierStatus> written(Place place, Barriers.Standing after) {
-    boolean raised = after.sinceRevision() > 0;
-    return versioned(
-        after.revision(),
-        new BarrierStatus(
-            place.name(), raised, after.sinceRevision(), raised ? after.sinceMillis() : null));
+  private static BarrierStatus raised(String name, Stat stat) {
+    return new BarrierStatus(name, true, stat.createdRevision(), stat.createdMillis());
+  }
+
+  private static Versioned<BarrierStatus> current(State state, Place place) {
+    return versioned(state.revision(), status(place.name(), place.find(state)));
   }
 
   private static Versioned<BarrierStatus> versioned(long revision, BarrierStatus status) {

@@ -117,7 +117,7 @@ public class DoubleBarrierService {
                 ? List.of(WatchPoint.subtree(place.path()))
                 : List.of(
                     WatchPoint.node(place.path()),
-                    WatchPoint.node(DoubleBarriers.member(place, session)));
+                    WatchPoint.node(DoubleBarrier.member(place, session)));
     return places
         .until(call, timeout, open, points)
         .map(state -> DoubleBarriers.standing(state, place, session));
@@ -153,7 +153,7 @@ public class DoubleBarrierService {
   private static List<WatchPoint> anyMember(State state, Place place) {
     List<DoubleBarrier.Member> inside = DoubleBarrier.of(state, place).inside();
     long session = inside.get(ThreadLocalRandom.current().nextInt(inside.size())).session();
-    return List.of(WatchPoint.node(DoubleBarriers.member(place, session)));
+    return List.of(WatchPoint.node(DoubleBarrier.member(place, session)));
   }
 
   private static Versioned<BarrierEntered> entered(Participant who, DoubleBarriers.Standing now) {

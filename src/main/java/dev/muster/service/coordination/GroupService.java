@@ -6,7 +6,6 @@ import dev.muster.coordination.recipe.Groups;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
-import dev.muster.service.Errors;
 import dev.muster.service.NamespaceChecks;
 import dev.muster.service.RequestLimits;
 import dev.muster.service.Versioned;
@@ -106,7 +105,7 @@ public class GroupService {
         state -> {
           Groups.Member member = Groups.find(state, place, id);
           return member == null
-              ? Observation.absent(() -> Errors.of(Groups.unknown(place, id)))
+              ? Observation.absent(() -> Groups.unknown(place, id))
               : Observation.of(member.modifiedRevision(), () -> member(member));
         };
     return places.poll(call, place, options, WatchPoint.node(Groups.member(place, id)), query);
@@ -132,17 +131,9 @@ public class GroupService {
             () ->
                 places
                     .fresh()
-                    .map(state -> new Participant(owner(state, place, id), secret))
+                    .map(state -> new Participant(Groups.get(state, place, id).session(), secret))
                     .flatMap(who -> places.as(who, () -> groups.leave(place, id, who.session())))
                     .map(revision -> Versioned.at(revision, new MemberLeft(id, revision))));
-  }
-
-  private static long owner(State state, Place place, String id) {
-    Groups.Member member = Groups.find(state, place, id);
-    if (member == null) {
-      throw Groups.unknown(place, id);
-    }
-    return member.session();
   }
 
   private static Versioned<MemberJoined> joined(String id, Participant who, Groups.Joined done) {

@@ -6,8 +6,6 @@ import dev.muster.coordination.sync.Kind;
 import dev.muster.coordination.sync.SyncKey;
 import dev.muster.coordination.sync.SyncSettings;
 import dev.muster.coordination.sync.Synchronizer;
-import dev.muster.error.ErrorCode;
-import dev.muster.error.MusterException;
 import dev.muster.service.Action;
 import dev.muster.service.Call;
 import dev.muster.service.Cursor;
@@ -169,11 +167,7 @@ public class SyncService {
   private static Synchronizer find(State state, SyncKey key) {
     NamespaceChecks.requireExists(state, key.namespace());
     Synchronizer sync = Synchronizer.of(state, key);
-    if (!sync.isDefined()) {
-      throw new MusterException(
-          ErrorCode.UNKNOWN_SEMAPHORE,
-          "The " + key + " does not exist. Create it by setting its number of permits.");
-    }
+    sync.requireDefined();
     return sync;
   }
 }

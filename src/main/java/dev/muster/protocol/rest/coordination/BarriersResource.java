@@ -3,7 +3,6 @@ package dev.muster.protocol.rest.coordination;
 import static dev.muster.protocol.rest.binding.CurrentRequest.call;
 
 import dev.muster.coordination.Place;
-import dev.muster.coordination.recipe.Barriers;
 import dev.muster.protocol.rest.binding.Accepts;
 import dev.muster.protocol.rest.binding.ApiHeader;
 import dev.muster.protocol.rest.binding.PageParams;
@@ -38,7 +37,7 @@ public class BarriersResource {
 
   public record BarrierPath(@RestPath String namespace, @RestPath String barrier) {
     Place place() {
-      return Barriers.place(NamespaceChecks.requireName(namespace), barrier);
+      return BarrierService.place(NamespaceChecks.requireName(namespace), barrier);
     }
   }
 

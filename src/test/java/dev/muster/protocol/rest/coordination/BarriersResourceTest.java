@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.muster.coordination.recipe.Barriers;
 import dev.muster.protocol.rest.Http;
 import dev.muster.protocol.rest.WaitingRequests;
+import dev.muster.service.coordination.BarrierService;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -62,6 +62,23 @@ class BarriersResourceTest extends WaitingRequests {
   }
 
   @Test
+  void writesOnlyWhenTheStateChanges() {
+    int raised = given().put(release).path("revision");
+    given().put(release).then().statusCode(200).body("revision", equalTo(raised));
+    assertEquals(raised, barrierRevision());
+    given().delete(release).then().statusCode(200);
+    long lifted = barrierRevision();
+    assertTrue(lifted > raised);
+    given().delete(release).then().statusCode(200);
+    assertEquals(lifted, barrierRevision());
+    assertTrue(given().put(release).<Integer>path("revision") > raised);
+  }
+
+  private long barrierRevision() {
+    return BarrierService.place(namespace, "release").find(store.local()).stat().subtreeRevision();
+  }
+
+  @Test
   void allWhoWaitPassWhenItIsLifted() throws Exception {
     given().put(release).then().statusCode(201);
     CompletableFuture<HttpResponse<String>> one = Http.getLater(release, "Prefer", "wait=30");
@@ -97,14 +114,14 @@ class BarriersResourceTest extends WaitingRequests {
 
   @Test
   void nobodyPassesOnlyBecauseTheNodeIsBehind() throws Exception {
-    var place = Barriers.place(namespace, "release");
+    var place = BarrierService.place(namespace, "release");
     store.holdBack();
     store.submitElsewhere(
         new Command.Transact(
             List.of(),
             List.of(
                 new Change.Ensure(place.path(), Life.persistent()),
-                Change.Create.persistent(Barriers.raised(place), Bytes.EMPTY))));
+                Change.Create.persistent(place.path().child("raised"), Bytes.EMPTY))));
     CompletableFuture<HttpResponse<String>> waiting = Http.getLater(release, "Prefer", "wait=30");
     given().get(release).then().body("raised", equalTo(false));
     assertFalse(waiting.isDone());
@@ -129,6 +146,7 @@ class BarriersResourceTest extends WaitingRequests {
     problem(given().header("Prefer", "wait=61").get(release), 400, "wait-too-long");
     problem(given().header("Prefer", "wait=x").get(release), 400, "invalid-header");
     problem(given().get(release + "?x=1"), 400, "unknown-parameter");
+    problem(given().delete(Http.API + "/namespaces/nowhere/barriers/a"), 404, "unknown-namespace");
     problem(given().put(Http.API + "/namespaces/nowhere/barriers/a"), 404, "unknown-namespace");
     problem(
         given().header("Prefer", "wait=1").get(Http.API + "/namespaces/nowhere/barriers/a"),

@@ -1,8 +1,9 @@
-package dev.muster.access;
+package dev.muster.service.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import dev.muster.access.AccessLimits;
 import dev.muster.store.replicated.LocalStore;
 import dev.muster.store.replicated.Steps;
 import dev.muster.store.replicated.Turns;
@@ -12,9 +13,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class SsoSessionsTest {
+class SsoSessionServiceTest {
   private final LocalStore store = new LocalStore();
-  private final SsoSessions sessions = new SsoSessions(new Steps(store, new Turns()));
+  private final SsoSessionService sessions =
+      new SsoSessionService(new Steps(store, new Turns()), null);
 
   @AfterEach
   void close() {
@@ -22,7 +24,7 @@ class SsoSessionsTest {
   }
 
   private String put(String secret, String content) {
-    sessions.put(secret, content, Duration.ofHours(1)).join();
+    sessions.put(secret, content, Duration.ofHours(1)).await().indefinitely();
     return secret;
   }
 
@@ -34,12 +36,12 @@ class SsoSessionsTest {
             .limit(AccessLimits.SIGN_INS_OF_USER_MAX)
             .toList();
     put(secrets.get(0), "refreshed");
-    assertEquals("first", SsoSessions.find(store.local(), secrets.get(1)));
+    assertEquals("first", SsoSessionService.content(store.local(), secrets.get(1)));
 
     put(sessions.newSecret("jane"), "one more");
-    assertEquals("refreshed", SsoSessions.find(store.local(), secrets.get(0)));
-    assertNull(SsoSessions.find(store.local(), secrets.get(1)));
-    assertEquals("first", SsoSessions.find(store.local(), secrets.get(2)));
-    assertEquals("other", SsoSessions.find(store.local(), other));
+    assertEquals("refreshed", SsoSessionService.content(store.local(), secrets.get(0)));
+    assertNull(SsoSessionService.content(store.local(), secrets.get(1)));
+    assertEquals("first", SsoSessionService.content(store.local(), secrets.get(2)));
+    assertEquals("other", SsoSessionService.content(store.local(), other));
   }
 }

@@ -1,10 +1,10 @@
-package dev.muster.coordination.recipe;
+package dev.muster.coordination;
 
-import dev.muster.coordination.Place;
 import dev.muster.error.ErrorCode;
 import dev.muster.error.MusterException;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
+import dev.muster.store.core.Life;
 import dev.muster.store.core.Node;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.Stat;
@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /** What all recipes do alike. */
-final class Recipes {
-  private Recipes() {}
+public final class Primitives {
+  private Primitives() {}
 
   /** Submits changes of a place that has been looked at, which is made if need be. */
-  static <T> Step<T> submit(
+  public static <T> Step<T> submit(
       State state, Place place, List<Change> changes, Function<Reply.Done, T> answer) {
     List<Change> all = new ArrayList<>(place.prepare(state));
     all.addAll(changes);
@@ -33,7 +33,7 @@ final class Recipes {
   }
 
   /** The stat of the node that the last change of a transaction made or set. */
-  static Stat lastStat(Reply.Done done) {
+  public static Stat lastStat(Reply.Done done) {
     Stat stat = done.outcomes().get(done.outcomes().size() - 1).stat();
     if (stat == null) {
       throw new IllegalStateException("The last change returned no node: " + done);
@@ -41,13 +41,18 @@ final class Recipes {
     return stat;
   }
 
-  static void demandSession(State state, long session) {
+  /** Returns the session that owns an ephemeral node, or 0 for any other node. */
+  public static long owner(Node node) {
+    return node.stat().life() instanceof Life.Ephemeral ephemeral ? ephemeral.session() : 0;
+  }
+
+  public static void demandSession(State state, long session) {
     if (state.sessions().get(session) == null) {
       throw SessionErrors.noSession(SessionId.format(session));
     }
   }
 
-  static void demandRoom(ErrorCode reason, String what, int actual, int max) {
+  public static void demandRoom(ErrorCode reason, String what, int actual, int max) {
     if (actual >= max) {
       throw new MusterException(reason, what + " is full: it has " + actual + " entries.")
           .with(Map.of("actual", actual, "max", max));
@@ -55,7 +60,7 @@ final class Recipes {
   }
 
   /** The children whose names begin so. The character that follows the hyphen ends them. */
-  static SortedMap<String, Node> children(@Nullable Node node, String prefix) {
+  public static SortedMap<String, Node> children(@Nullable Node node, String prefix) {
     return node == null
         ? TreePMap.empty()
         : node.children().subMap(prefix, prefix.substring(0, prefix.length() - 1) + '.');

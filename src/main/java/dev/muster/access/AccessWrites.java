@@ -1,0 +1,47 @@
+package dev.muster.access;
+
+import dev.muster.audit.Act;
+import dev.muster.audit.AuditTrail;
+import dev.muster.error.ErrorCode;
+import dev.muster.error.MusterException;
+import dev.muster.store.core.Change;
+import dev.muster.store.core.Command;
+import dev.muster.store.core.Guard;
+import dev.muster.store.core.Node;
+import dev.muster.store.core.Path;
+import dev.muster.store.core.State;
+import dev.muster.store.replicated.Precondition;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the transactions that change tokens, users, roles and cluster settings. */
+public final class AccessWrites {
+  private AccessWrites() {}
+
+  /**
+   * Checks a precondition, and returns a guard that fails if the node changes before the commit.
+   *
+   * @param subject names the node in the error message
+   */
+  public static Guard guard(
+      Precondition precondition, String subject, Path path, @Nullable Node existing) {
+    Precondition.Violation violation = precondition.violation(subject, existing);
+    if (violation != null) {
+      ErrorCode code =
+          violation.alreadyExists() ? ErrorCode.ALREADY_EXISTS : ErrorCode.REVISION_CONFLICT;
+      throw new MusterException(code, violation.detail()).withActual(violation.actual());
+    }
+    return existing == null
+        ? new Guard.Absent(path)
+        : new Guard.Modified(path, existing.stat().modifiedRevision());
+  }
+
+  /** Returns a transaction that makes the changes and records the audit event with them. */
+  public static Command.Transact audited(
+      State state, Act event, List<Guard> guards, List<Change> changes) {
+    List<Change> all = new ArrayList<>(changes);
+    all.addAll(AuditTrail.record(state, event));
+    return new Command.Transact(guards, all);
+  }
+}
