@@ -7,9 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
-/** All that decides who may do what. */
+/** The layout of the subtree that stores tokens, users and roles. */
 public final class AccessNodes {
-  /** What it is below. */
   public static final Path PATH = Path.of("/muster/access");
 
   public static final Path TOKENS = PATH.child("tokens");
@@ -31,8 +30,8 @@ public final class AccessNodes {
   }
 
   /**
-   * Whether two states of a node let the same people do the same. When and with which browser they
-   * were there last is written all the time, and does not count.
+   * Returns whether two versions of a subtree grant the same access. Ignores the times of last use
+   * and the known devices, which change often and affect no permission.
    */
   public static boolean letDoTheSame(@Nullable Node one, @Nullable Node other) {
     if (one == other) {

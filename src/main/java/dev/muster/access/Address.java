@@ -10,14 +10,12 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * Where something is, from the general to the special: {@code /namespaces/shop/configs/web}. It
- * covers itself and all below. In a grant, a segment that ends in {@code *} stands for all that
- * begin so.
+ * The address of a resource, such as {@code /namespaces/shop/configs/web}. An address covers itself
+ * and everything below it. In a grant, a segment that ends in {@code *} matches by prefix.
  *
- * @param segments none for everything
+ * @param segments empty for the root
  */
 public record Address(List<String> segments) {
-  /** Everything. */
   public static final Address ALL = new Address(List.of());
 
   private static final char ANY = '*';
@@ -31,9 +29,9 @@ public record Address(List<String> segments) {
   }
 
   /**
-   * Reads an address as users write it.
+   * Parses an address.
    *
-   * @throws MusterException if it is none
+   * @throws MusterException if it is malformed
    * @throws dev.muster.store.core.LimitExceededException if it is too long
    */
   public static Address parse(String text) {
@@ -68,12 +66,12 @@ public record Address(List<String> segments) {
         "The resource address " + (text.isEmpty() ? "" : "'" + text + "' ") + rule + ".");
   }
 
-  /** Whether the other one is this or below it, if this is one of a grant. */
+  /** Returns whether the other address is at or below this grant's address. */
   public boolean covers(Address other) {
     return segments.size() <= other.segments.size() && meets(other);
   }
 
-  /** Whether the other one is this, below it or above it, if this is one of a grant. */
+  /** Returns whether the other address is at, below or above this grant's address. */
   boolean meets(Address other) {
     int length = Math.min(segments.size(), other.segments.size());
     for (int i = 0; i < length; i++) {
@@ -91,7 +89,6 @@ public record Address(List<String> segments) {
         : granted.equals(segment);
   }
 
-  /** As users write it. */
   @Override
   public String toString() {
     return "/" + String.join("/", segments);

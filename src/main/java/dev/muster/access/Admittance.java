@@ -1,11 +1,11 @@
 package dev.muster.access;
 
-/** Whom a node lets in. */
+/** Whether a node requires authentication. The constants' names appear in API responses. */
 public enum Admittance {
-  /** Whoever shows a token. */
+  /** Every caller must authenticate. */
   TOKENS,
-  /** Everybody on this machine, for nobody else reaches it. */
+  /** Authentication is off, because the node is reachable only from its own machine. */
   THIS_MACHINE,
-  /** Everybody who reaches it: somebody wants it so. */
+  /** Authentication is off, because the operator has disabled it. */
   EVERYBODY
 }

@@ -10,31 +10,25 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides who may do what, for all doors: what no role of theirs gives is denied. From any thread.
+ * Authorizes requests for all protocols. Denies whatever no role of the caller grants. Thread-safe.
  */
 public final class Authority {
   /** Parsed roles by node identity. An entry is dropped once its node is unreachable. */
   private final Cache<Node, Role> roles =
       Caffeine.newBuilder().executor(Runnable::run).weakKeys().build();
 
-  /**
-   * A decision, with its reason.
-   *
-   * @param why for people
-   */
   public record Decision(boolean allowed, String why) {}
 
-  /** Whether somebody may do this there. */
   public boolean may(State state, Identity who, Verb verb, Address where) {
     return by(state, who, grant -> grant.gives(verb, where)) != null;
   }
 
-  /** Whether somebody may do anything there, or somewhere below. */
+  /** Returns whether the identity has any grant at, above or below the address. */
   public boolean reaches(State state, Identity who, Address where) {
     return by(state, who, grant -> grant.on().meets(where)) != null;
   }
 
-  /** All that somebody may do, as of this state. */
+  /** Returns a snapshot of the grants of all the identity's roles. */
   public Rights rights(State state, Identity who) {
     List<Grant> grants =
         who.roles().stream()
@@ -46,7 +40,7 @@ public final class Authority {
     return grants.containsAll(Rights.ALL.grants()) ? Rights.ALL : new Rights(grants);
   }
 
-  /** As {@link #may}, and why. */
+  /** Decides like {@link #may}, and explains the decision. */
   public Decision explain(State state, Identity who, Verb verb, Address where) {
     Reason reason = by(state, who, grant -> grant.gives(verb, where));
     String what = verb.text() + " on ";

@@ -16,16 +16,19 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** What the certificate says of whoever has opened a connection. */
+/** Reads the principals from a TLS client certificate. */
 public final class ClientCertificate {
-  /** As {@link X509Certificate#getSubjectAlternativeNames} numbers them. */
+  /** The type codes of {@link X509Certificate#getSubjectAlternativeNames}. */
   private static final int DNS = 2;
 
   private static final int URI = 6;
 
   private ClientCertificate() {}
 
-  /** One that the trust store vouches for: with another, there would be no connection. */
+  /**
+   * Returns the client's certificate, which the TLS handshake has verified, or null if it sent
+   * none.
+   */
   public static @Nullable X509Certificate find(@Nullable SSLSession session) {
     if (session == null) {
       return null;
@@ -39,9 +42,9 @@ public final class ClientCertificate {
   }
 
   /**
-   * The names of whoever has it, the surest first.
+   * Returns the certificate's principals: URIs first, then DNS names, then common names.
    *
-   * @throws MusterException if they cannot be read
+   * @throws MusterException if the names cannot be parsed
    */
   public static List<Holder> names(X509Certificate certificate) {
     try {

@@ -2,7 +2,6 @@ package dev.muster.access;
 
 import dev.muster.audit.Act;
 import dev.muster.audit.AuditTrail;
-import dev.muster.error.MusterException;
 import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Command;
@@ -23,8 +22,8 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * What is set for the whole cluster: the data budget, which the state itself keeps, and each {@link
- * Rate}. Whatever is set modifies one node, so that its revision stands for all of them.
+ * The cluster-wide settings: each {@link Rate}, and the data budget, which is part of the state.
+ * Every update modifies the same node, whose revision is therefore the version of all settings.
  */
 public final class ClusterSettings {
   private static final Path PATH = Path.of("/muster/settings");
@@ -35,7 +34,7 @@ public final class ClusterSettings {
     this.steps = steps;
   }
 
-  /** What shall be set; what is absent stays. */
+  /** A partial update. Omitted settings keep their values. */
   public record Wish(@Nullable Long dataBudgetBytes, Map<Rate, Long> perSecond) {
     public Wish {
       perSecond = Map.copyOf(perSecond);
@@ -50,28 +49,22 @@ public final class ClusterSettings {
     }
   }
 
-  /** The node that every change of the settings modifies; absent if none was ever made. */
+  /** Returns the settings node, or null if no setting was ever changed. */
   static @Nullable Node find(State state) {
     return state.tree().find(PATH);
   }
 
-  /** What holds for a rate. */
   public static long perSecond(State state, Rate rate) {
     return rate.perSecond(find(state));
   }
 
-  /** The newest revision that set anything; 0 if none did. */
+  /** Returns the revision of the last update, or 0 if there was none. */
   public static long revision(State state) {
     Node node = find(state);
     return node == null ? 0 : node.stat().modifiedRevision();
   }
 
-  /**
-   * Sets some of them; ends as {@link dev.muster.store.replicated.Ledger}'s futures do, or with
-   * {@link MusterException}.
-   *
-   * @param act who does so, recorded with it
-   */
+  /** Applies an update together with its audit event, and returns the revision. */
   public CompletableFuture<Long> put(Wish wish, Precondition precondition, Act act) {
     return steps.run(
         PATH,
@@ -88,7 +81,8 @@ public final class ClusterSettings {
           changes.addAll(AuditTrail.record(state, act));
           Long budget = wish.dataBudgetBytes;
           if (budget != null) {
-            // What tells of it has to fit: into the larger one of the two budgets.
+            // The audit record must fit, so it is written while the larger of the two budgets
+            // applies.
             boolean raised = budget > state.settings().dataBudgetBytes();
             changes.add(raised ? 0 : changes.size(), new Change.SetDataBudget(budget));
           }

@@ -7,11 +7,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Some verbs at an address and all below.
- *
- * @param verbs one or more
- */
+/** Permission to use one or more verbs on an address and everything below it. */
 public record Grant(Set<Verb> verbs, Address on) {
   public Grant {
     verbs = Collections.unmodifiableSet(EnumSet.copyOf(verbs));
@@ -25,12 +21,12 @@ public record Grant(Set<Verb> verbs, Address on) {
     return verbs.contains(verb) && on.covers(address);
   }
 
-  /** One line, as it is kept: the verbs with commas, a space, the address. */
+  /** Returns the stored form: the comma-separated verbs, a space and the address. */
   public String line() {
     return verbs.stream().map(Verb::text).collect(Collectors.joining(",")) + ' ' + on;
   }
 
-  /** Reads a {@link #line}. */
+  /** Parses the result of {@link #line}. */
   static Grant ofLine(String line) {
     int space = line.indexOf(' ');
     return of(

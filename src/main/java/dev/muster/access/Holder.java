@@ -11,25 +11,25 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Somebody whom others vouch for, by what they say of them: {@code dns:payment.shop}. A role names
- * those who have it.
+ * An externally authenticated name that roles can be bound to, such as {@code dns:payment.shop}.
+ * The API calls a role's principals its holders.
  */
 public record Holder(Kind kind, String name) {
-  /** Who says so, and of what. The surest ones come first. */
+  /** The source of the name. A certificate's names are preferred in this order. */
   public enum Kind {
-    /** A client certificate, in a URI such as a SPIFFE id. */
+    /** A URI in a client certificate, such as a SPIFFE id. */
     URI("uri:spiffe://shop.example/payment"),
-    /** A client certificate, in a DNS name. */
+    /** A DNS name in a client certificate. */
     DNS("dns:payment.shop"),
-    /** A client certificate, in the common name of its subject. */
+    /** The common name of a client certificate's subject. */
     CN("cn:payment"),
-    /** The provider of single sign-on, of its user's name. */
+    /** A username from the single sign-on provider. */
     SSO("sso:jane"),
-    /** The provider of single sign-on, of a group that its user is in. */
+    /** A group from the single sign-on provider. */
     GROUP("group:shop-devs"),
     /** A ZooKeeper client's SASL id. */
     SASL("sasl:kafka"),
-    /** The door for ZooKeeper's clients, of whoever comes in by it. */
+    /** Any client of the ZooKeeper port. */
     ZOOKEEPER("zookeeper:anyone");
 
     private final String example;
@@ -40,7 +40,6 @@ public record Holder(Kind kind, String name) {
     }
   }
 
-  /** Whoever comes in by the door for ZooKeeper's clients. */
   public static final Holder ANY_ZOOKEEPER_CLIENT = new Holder(Kind.ZOOKEEPER, "anyone");
 
   public Holder {
@@ -50,9 +49,9 @@ public record Holder(Kind kind, String name) {
   }
 
   /**
-   * Reads a holder as users write it.
+   * Parses a principal.
    *
-   * @throws MusterException if it is none
+   * @throws MusterException if it is malformed
    * @throws dev.muster.store.core.LimitExceededException if it is too long
    */
   public static Holder parse(String text) {
@@ -78,7 +77,6 @@ public record Holder(Kind kind, String name) {
     return new Holder(kind.get(), text.substring(kind.get().prefix.length()));
   }
 
-  /** As users write it. */
   @Override
   public String toString() {
     return kind.prefix + name;

@@ -9,18 +9,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the roles that name somebody. From any thread. */
+/** An index from principals to the roles that are bound to them. Thread-safe. */
 public final class Holders {
-  /** As the roles were read last; when one of them changes, all are read again. */
+  /** Rebuilt whenever any role changes. */
   private volatile Known known = new Known(null, Map.of());
 
   private record Known(@Nullable Node roles, Map<Holder, List<String>> byHolder) {}
 
-  /**
-   * The names of the roles that somebody has.
-   *
-   * @param is all that is known of them
-   */
+  /** Returns the names of the roles that are bound to any of the principals. */
   public List<String> roles(State state, Collection<Holder> is) {
     Map<Holder, List<String>> byHolder = read(state.tree().find(Roles.PATH));
     return is.stream()

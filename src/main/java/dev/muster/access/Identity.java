@@ -4,40 +4,39 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Whoever asks.
+ * An authenticated caller.
  *
- * @param kind how it is known
- * @param name what others know it by; goes with what it does
- * @param roles names of {@link Role}s; of one that does not exist it has nothing
- * @param unassigned the names from the identity provider, if none of them has a role
+ * @param name identifies the caller in audit events and release histories
+ * @param roles role names; a role that does not exist grants nothing
+ * @param unassigned the principals from the identity provider, if none of them has a role
  */
 public record Identity(Kind kind, String name, List<String> roles, List<Holder> unassigned) {
   public static final String ADMIN_ROLE = "admin";
 
-  /** Whoever reaches a node that answers without tokens. */
+  /** The identity of every caller on a node that does not require authentication. */
   public static final Identity ANYONE = new Identity(Kind.ANYONE, "", List.of(ADMIN_ROLE));
 
-  /** How an identity is known. */
+  /** How the caller was authenticated. */
   public enum Kind {
-    /** It is not: the node does not ask. */
+    /** Authentication is off. */
     ANYONE,
-    /** By a {@link Token}. */
+    /** An API token. */
     TOKEN,
-    /** By a password, as a {@link User}. */
+    /** A username and password. */
     USER,
-    /** By the certificate of its connection. */
+    /** A TLS client certificate. */
     CERTIFICATE,
-    /** By a provider that vouches for it. */
+    /** An OpenID Connect provider. */
     SINGLE_SIGN_ON,
-    /** By a SASL handshake on the ZooKeeper port. */
+    /** A SASL handshake on the ZooKeeper port. */
     SASL;
 
-    /** Whether somebody has signed in: others are programs, mostly. */
+    /** Returns whether the caller signed in interactively. The other kinds are usually programs. */
     public boolean isPerson() {
       return this == USER || this == SINGLE_SIGN_ON;
     }
 
-    /** As the API and the audit trail write it. */
+    /** Returns the name that the API and the audit log use. */
     public String text() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

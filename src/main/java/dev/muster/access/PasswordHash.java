@@ -10,11 +10,11 @@ import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
 /**
- * What is kept of a password: Argon2id, in the PHC string format. It carries its parameters, so
- * that stronger ones can come while the old hashes go on to be read.
+ * Argon2id password hashes in the PHC string format. A hash includes its parameters, so they can be
+ * raised without invalidating existing hashes.
  */
 final class PasswordHash {
-  // What OWASP recommends.
+  // The parameters that OWASP recommends.
   private static final int KIBIBYTES = 19_456;
   private static final int PASSES = 2;
   private static final int LANES = 1;
@@ -29,18 +29,18 @@ final class PasswordHash {
 
   private PasswordHash() {}
 
-  /** Takes tens of milliseconds, on purpose. */
+  /** Hashes a password with a new salt. Deliberately takes tens of milliseconds. */
   static String of(String password, SecureRandom random) {
     byte[] salt = bytes(SALT_BYTES, random);
     return text(salt, hash(password, salt, KIBIBYTES, PASSES, LANES, HASH_BYTES));
   }
 
-  /** The hash of no password, which takes as long to compare with as that of one. */
+  /** Returns a hash that matches no password, but takes as long to verify as a real one. */
   static String ofNobody(SecureRandom random) {
     return text(bytes(SALT_BYTES, random), bytes(HASH_BYTES, random));
   }
 
-  /** Whether it is this password's; takes as long as {@link #of}. */
+  /** Verifies a password, which takes as long as hashing it. */
   static boolean isOf(String kept, String password) {
     Matcher parts = FORM.matcher(kept);
     if (!parts.matches()) {
@@ -59,7 +59,7 @@ final class PasswordHash {
     return MessageDigest.isEqual(expected, actual);
   }
 
-  /** Whether a new one would be made with other parameters. */
+  /** Returns whether the hash was made with other parameters than the current ones. */
   static boolean isOutdated(String kept) {
     return !kept.startsWith(PARAMETERS);
   }

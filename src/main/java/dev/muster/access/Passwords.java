@@ -16,17 +16,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes and compares what is kept of passwords, a few at a time: each takes a processor for tens of
- * milliseconds, and much memory. Futures may end with {@link TooManySignInsException}.
+ * Hashes and verifies passwords on a small thread pool, because each hash is expensive in time and
+ * memory. Futures fail with {@link TooManySignInsException} if the pool's queue is full.
  */
 final class Passwords {
-  /** Without those that look like others. */
+  /** Omits characters that are easily confused. */
   private static final String LETTERS = "abcdefghijkmnpqrstuvwxyz23456789";
 
   private static final int GROUPS = 5;
   private static final int GROUP_LETTERS = 4;
 
-  /** What guessing begins with, alone or together; the longer ones first. */
+  /** Common password fragments. Longer ones come before those that they contain. */
   private static final List<String> GUESSED_FIRST =
       List.of(
           "administrator",
@@ -47,7 +47,7 @@ final class Passwords {
           "123",
           "abc");
 
-  /** A password needs as many different characters that do not belong to those. */
+  /** The number of distinct characters required outside the username and the common fragments. */
   private static final int OWN_CHARACTERS_MIN = 5;
 
   private final SecureRandom random = new SecureRandom();
@@ -81,18 +81,17 @@ final class Passwords {
     }
   }
 
-  /** What is to be kept of a password. */
   CompletableFuture<String> hash(String password) {
     return run(() -> PasswordHash.of(normal(password), random));
   }
 
   /**
-   * Whether this is the password that something is kept of.
+   * Verifies a password.
    *
-   * @param kept null for a user who does not exist: that takes as long
+   * @param kept the stored hash, or null for an unknown user, which takes just as long
    */
   CompletableFuture<Boolean> matches(@Nullable String kept, String password) {
-    // To normalise a long text of many accents takes longer than all the rest.
+    // Normalizing a long text with many accents would take longer than hashing it.
     boolean possible = password.length() <= 2 * AccessLimits.PASSWORD_CHARACTERS_MAX;
     String compared = possible ? password : "";
     return run(
@@ -102,12 +101,12 @@ final class Passwords {
                 && kept != null);
   }
 
-  /** Another keyboard may write the same letters in another way. */
+  /** Normalizes Unicode, because keyboards encode the same characters in different ways. */
   private static String normal(String password) {
     return Normalizer.normalize(password, Normalizer.Form.NFKC);
   }
 
-  /** A password for somebody who will choose their own: 100 random bits. */
+  /** Generates an initial password with 100 random bits. */
   String draw() {
     StringBuilder password = new StringBuilder();
     for (int i = 0; i < GROUPS * GROUP_LETTERS; i++) {
@@ -120,9 +119,9 @@ final class Passwords {
   }
 
   /**
-   * Refuses a password that would be guessed.
+   * Checks a password's strength.
    *
-   * @throws MusterException if it is what guessing begins with
+   * @throws MusterException if it consists mostly of the username and common fragments
    * @throws dev.muster.store.core.LimitExceededException if it is too short or too long
    */
   static void check(String user, String password) {

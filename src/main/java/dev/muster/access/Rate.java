@@ -4,9 +4,9 @@ import dev.muster.store.core.Node;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many requests each node takes in a second, of one who asks or for one namespace. A client
- * that waits for each answer meets none of the defaults; one that has many requests under way all
- * the time leaves the others more than half of a small node.
+ * A limit on the requests per second that each node accepts for one identity or namespace. A client
+ * that sends one request at a time never reaches the defaults. One that saturates them still leaves
+ * more than half of a small node's capacity to others.
  */
 public enum Rate {
   IDENTITY_READS("identityReads", 10_000),
@@ -22,7 +22,7 @@ public enum Rate {
     this.perSecondDefault = perSecondDefault;
   }
 
-  /** As users know it, and as it is kept. */
+  /** Returns the name in the API and in the settings node. */
   public String text() {
     return text;
   }
@@ -31,7 +31,9 @@ public enum Rate {
     return perSecondDefault;
   }
 
-  /** What holds, given the node of {@link ClusterSettings}; absent if nothing was ever set. */
+  /**
+   * Returns the configured limit, or the default if the settings node is null or does not set it.
+   */
   public long perSecond(@Nullable Node settings) {
     String set = settings == null ? null : settings.attributes().get(text);
     return set == null ? perSecondDefault : Long.parseLong(set);

@@ -11,15 +11,15 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what this node is asked for against each {@link Rate}, with room for bursts of {@link
- * AccessLimits#BURST_SECONDS}. From any thread.
+ * Enforces each {@link Rate} on this node with token buckets that allow bursts of {@link
+ * AccessLimits#BURST_SECONDS}. Thread-safe.
  */
 public final class RateLimiter {
   private volatile Buckets buckets = new Buckets(null);
 
   private record Key(Rate rate, Object whose) {}
 
-  /** All of them, for as long as the settings are the same. */
+  /** The buckets for one version of the settings. They are replaced when the settings change. */
   private record Buckets(@Nullable Node settings, Cache<Key, Bucket> byKey) {
     Buckets(@Nullable Node settings) {
       this(
@@ -48,8 +48,8 @@ public final class RateLimiter {
   /**
    * Counts a request.
    *
-   * @param whose the identity, address or namespace; what is equal shares
-   * @return 0 if there is room for it; else how many nanoseconds later there is
+   * @param whose the identity, address or namespace; equal values share a bucket
+   * @return 0 if the request is allowed, otherwise the nanoseconds until it would be
    */
   public long take(State state, Rate rate, Object whose) {
     Node settings = ClusterSettings.find(state);

@@ -3,11 +3,10 @@ package dev.muster.access;
 import java.util.List;
 
 /**
- * What somebody may do, as their roles were at one moment: for who asks so often that they are not
- * to be looked up each time. See {@link Authority#rights}.
+ * A snapshot of an identity's grants, for connections that check permissions too often to look up
+ * their roles each time.
  */
 public record Rights(List<Grant> grants) {
-  /** Everything. */
   public static final Rights ALL = new Rights(Role.ADMIN.grants());
 
   public static final Rights NONE = new Rights(List.of());
@@ -16,12 +15,11 @@ public record Rights(List<Grant> grants) {
     grants = List.copyOf(grants);
   }
 
-  /** Whether they may do this there. */
   public boolean give(Verb verb, Address where) {
     return grants.stream().anyMatch(grant -> grant.gives(verb, where));
   }
 
-  /** Whether they may do this there, or somewhere below. */
+  /** Returns whether the verb is allowed on the address or on anything below it. */
   public boolean leadTo(Verb verb, Address where) {
     return grants.stream()
         .anyMatch(grant -> grant.verbs().contains(verb) && grant.on().meets(where));

@@ -12,34 +12,33 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * A name for what somebody may do.
+ * A named set of grants.
  *
- * @param grants what any of them gives; none for nothing
- * @param holders who has it, beside those that are given it by its name
+ * @param holders the principals that the role is bound to. Tokens and users list their roles
+ *     instead
  */
 public record Role(String name, String description, List<Grant> grants, List<Holder> holders) {
   public static final String NAME_RULE =
       "1 to 64 ASCII letters, digits, '.', '_' or '-', starting with a letter or digit";
 
-  /** Everything. */
   public static final Role ADMIN =
       new Role(
           Identity.ADMIN_ROLE,
           "Full access",
           List.of(new Grant(EnumSet.allOf(Verb.class), Address.ALL)));
 
-  /** Reads everything but who has access, and what was done by force. */
+  /** Reads everything except access control and the records of forced operations. */
   public static final Role READER =
       new Role(
           "reader", "Read-only access", List.of(new Grant(EnumSet.of(Verb.READ), Address.ALL)));
 
-  /** These are there always, and are what they are. */
+  /** The roles that always exist and cannot be changed. */
   public static final List<Role> BUILT_IN = List.of(ADMIN, READER);
 
   private static final String DESCRIPTION = "description";
   private static final String HOLDERS = "holders";
 
-  /** Stored separately, because nodes without SASL support fail on an unknown kind of holder. */
+  /** Stored separately, because nodes without SASL support fail on an unknown kind of principal. */
   private static final String SASL_HOLDERS = "sasl-holders";
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
@@ -52,12 +51,11 @@ public record Role(String name, String description, List<Grant> grants, List<Hol
     Limits.atMost("access.holders", holders.size(), AccessLimits.HOLDERS_OF_ROLE_MAX, "holders");
   }
 
-  /** A role that only those have who are given it by its name. */
   public Role(String name, String description, List<Grant> grants) {
     this(name, description, grants, List.of());
   }
 
-  /** Whether a text may name a role, or a token; see {@link #NAME_RULE}. */
+  /** Returns whether a role, token or user name satisfies {@link #NAME_RULE}. */
   public static boolean isName(String name) {
     return NAME.matcher(name).matches();
   }
@@ -71,7 +69,6 @@ public record Role(String name, String description, List<Grant> grants, List<Hol
         holders(node));
   }
 
-  /** Of a role's node. */
   static List<Holder> holders(Node node) {
     return Stream.of(HOLDERS, SASL_HOLDERS)
         .flatMap(key -> node.attributes().getOrDefault(key, "").lines())
@@ -79,7 +76,7 @@ public record Role(String name, String description, List<Grant> grants, List<Hol
         .toList();
   }
 
-  /** What a node keeps beside the grants. */
+  /** Returns the node attributes that store the description and the principals. */
   PSortedMap<String, String> attributes() {
     PSortedMap<String, String> attributes = TreePMap.empty();
     if (!description.isEmpty()) {
@@ -93,7 +90,7 @@ public record Role(String name, String description, List<Grant> grants, List<Hol
                     Collectors.mapping(Holder::toString, Collectors.joining("\n")))));
   }
 
-  /** The grants as a node keeps them: a line each. */
+  /** Returns the node data, which has one line per grant. */
   Bytes lines() {
     return Bytes.utf8(grants.stream().map(Grant::line).collect(Collectors.joining("\n")));
   }

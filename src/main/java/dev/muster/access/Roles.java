@@ -20,12 +20,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The roles that there are: {@link Role#BUILT_IN} and those of the cluster's own. Methods return at
- * once, from any thread; futures end as {@link dev.muster.store.replicated.Ledger}'s do, or with
- * {@link MusterException}.
+ * Stores custom roles, and looks up both custom and built-in roles. Thread-safe and non-blocking.
+ * Futures fail with {@link MusterException} if a write is rejected.
  */
 public final class Roles {
-  /** Where those of the cluster's own are. */
   public static final Path PATH = Path.of("/muster/access/roles");
 
   private final Steps steps;
@@ -34,14 +32,9 @@ public final class Roles {
     this.steps = steps;
   }
 
-  /** What became of a role. */
   public record Written(Role role, boolean created, long revision) {}
 
-  /**
-   * Creates a role or replaces it: whoever has it may do what it says from then on.
-   *
-   * @param act who does so, recorded with it
-   */
+  /** Creates or replaces a role. The change applies at once to everyone who has the role. */
   public CompletableFuture<Written> put(Role role, Precondition precondition, Act act) {
     return steps.run(
         PATH,
@@ -70,7 +63,7 @@ public final class Roles {
         });
   }
 
-  /** Deletes a role that nobody has. */
+  /** Deletes a role. Fails if a token or user still has it. */
   public CompletableFuture<Long> delete(String name, Precondition precondition, Act act) {
     return steps.run(
         PATH,
@@ -102,7 +95,10 @@ public final class Roles {
     }
   }
 
-  /** A role that is given back with a name to it would have it for those who had the old one. */
+  /**
+   * Fails if a token or user has the role, which would otherwise apply to them again if a new role
+   * reused the name.
+   */
   private static void demandUnused(
       State state, Path holders, String what, String name, List<Guard> guards) {
     Node all = state.tree().find(holders);
@@ -122,9 +118,6 @@ public final class Roles {
             });
   }
 
-  // ---- looking
-
-  /** The role of this name; null if there is none. */
   static @Nullable Role find(State state, String name) {
     for (Role role : Role.BUILT_IN) {
       if (role.name().equals(name)) {
@@ -136,9 +129,9 @@ public final class Roles {
   }
 
   /**
-   * The role of this name.
+   * Returns a role.
    *
-   * @throws MusterException if there is none
+   * @throws MusterException if it does not exist
    */
   public static Role get(State state, String name) {
     Role role = find(state, name);
@@ -148,20 +141,20 @@ public final class Roles {
     return role;
   }
 
-  /** Sees to it that the role exists, and will when what has these guards is done. */
+  /** Checks that the role exists, and adds a guard that it still does at commit. */
   static void demand(State state, String name, List<Guard> guards) {
     if (!Role.BUILT_IN.contains(get(state, name))) {
       guards.add(new Guard.Exists(PATH.child(name)));
     }
   }
 
-  /** The revision that last modified the role; 0 of one that is what it is. */
+  /** Returns the revision that last modified the role, or 0 for a built-in role. */
   public static long revision(State state, Role role) {
     Node node = state.tree().find(PATH.child(role.name()));
     return node == null ? 0 : node.stat().modifiedRevision();
   }
 
-  /** All of them, the built-in ones first. */
+  /** Returns all roles, the built-in ones first. */
   public static List<Role> all(State state) {
     Node own = state.tree().find(PATH);
     return Stream.concat(

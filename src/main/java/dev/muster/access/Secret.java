@@ -8,21 +8,20 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What proves who one is, as its owner has it: {@code muster_NAME_} for a token, and 160 random
- * bits in hexadecimal. Scanners for leaked secrets know it by its form. Only a digest is kept; it
- * needs no salt and no slow function, for nobody can go through 160 bits.
+ * A bearer credential: a prefix, a name, an underscore and 160 random bits in hexadecimal. The
+ * prefix lets scanners recognize leaked secrets. Only a SHA-256 digest is stored; 160 random bits
+ * need neither a salt nor a slow hash.
  *
- * @param prefix says what it is good for
- * @param name of the token, or of the user
- * @param random the hexadecimal digits
+ * @param prefix identifies the kind of credential
+ * @param name the name of the token or user
  */
 public record Secret(String prefix, String name, String random) {
   static final String TOKEN = "muster_";
 
-  /** Of a user who has signed in. */
+  /** The prefix of a user's sign-in session. */
   static final String SIGN_IN = "muster-session_";
 
-  /** Of a browser that a user has signed in with. */
+  /** The prefix of a device that a user has signed in from. */
   static final String BROWSER = "muster-browser_";
 
   private static final int BYTES = 20;
@@ -34,7 +33,7 @@ public record Secret(String prefix, String name, String random) {
     return new Secret(prefix, name, HEX.formatHex(bytes));
   }
 
-  /** Reads what a client sent; null if it has not the form of a secret for this. */
+  /** Parses a secret, or returns null if the text is not a secret with this prefix. */
   public static @Nullable Secret parse(String prefix, String text) {
     int digits = text.length() - 2 * BYTES;
     if (!text.startsWith(prefix) || digits <= prefix.length() || text.charAt(digits - 1) != '_') {
@@ -44,28 +43,27 @@ public record Secret(String prefix, String name, String random) {
     return Role.isName(name) ? new Secret(prefix, name, text.substring(digits)) : null;
   }
 
-  /** What is kept of it. */
   public String digest() {
     try {
       byte[] bytes = random.getBytes(StandardCharsets.UTF_8);
       return HEX.formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
     } catch (NoSuchAlgorithmException missing) {
-      throw new IllegalStateException(missing); // every JDK has it
+      throw new IllegalStateException(missing); // Every JDK provides SHA-256.
     }
   }
 
-  /** Takes as long for a wrong one as for the right one. */
+  /** Compares with a stored digest in constant time. */
   boolean isOf(String digest) {
     return MessageDigest.isEqual(
         digest().getBytes(StandardCharsets.UTF_8), digest.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** As its owner writes it. */
+  /** Returns the complete secret, as clients send it. */
   public String text() {
     return prefix + name + '_' + random;
   }
 
-  /** Never the secret: this gets into logs. */
+  /** Omits the random part, so that it is safe to log. */
   @Override
   public String toString() {
     return prefix + name + "_...";

@@ -6,32 +6,29 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has those who guess wait, the longer the more often they were wrong. Each node counts for itself,
- * and forgets what it has no room for.
+ * Delays sign-in attempts exponentially after repeated failures. Each node counts separately, and
+ * evicts the oldest entry when it is full.
  */
 final class SignInThrottle {
   private final int free;
   private final LongSupplier clock;
 
-  /** The one that failed the longest ago is the first. */
+  /** Ordered by the time of the last failure, oldest first. */
   private final Map<String, Failures> failures = new LinkedHashMap<>();
 
   private record Failures(int count, long lastMillis) {}
 
-  /**
-   * @param free failures before the next try has to wait
-   */
   SignInThrottle(int free, LongSupplier clock) {
     this.free = free;
     this.clock = clock;
   }
 
   /**
-   * Begins a try, which counts as failed until it is {@link #forgive}n: of many at once, no more
-   * are looked at than of many in a row.
+   * Starts an attempt. It counts as a failure until {@link #forgive} is called, so that concurrent
+   * attempts cannot bypass the limit.
    *
-   * @param who it is counted for
-   * @throws TooManySignInsException if they have to wait; then it does not count
+   * @param who the user, address or device
+   * @throws TooManySignInsException if the delay has not passed; the attempt is then not counted
    */
   synchronized void begin(String who) {
     long now = clock.getAsLong();
@@ -41,7 +38,7 @@ final class SignInThrottle {
       throw new TooManySignInsException(
           "Too many failed sign-in attempts. Try again in " + (wait + 999) / 1_000 + " s.", wait);
     }
-    failures.remove(who); // to be the last
+    failures.remove(who); // Reinserting moves the entry to the end.
     if (failures.size() >= AccessLimits.FAILING_MAX) {
       failures.remove(failures.keySet().iterator().next());
     }
@@ -64,7 +61,7 @@ final class SignInThrottle {
             AccessLimits.FAILURE_WAIT_MILLIS_MAX);
   }
 
-  /** The try was right; what was wrong before still counts. */
+  /** Takes back one attempt. Earlier failures still count. */
   synchronized void forgive(String who) {
     failures.computeIfPresent(
         who,

@@ -29,9 +29,8 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * How users get in: by name and password, and from then on by a secret that is drawn for each
- * sign-in. Methods return at once, from any thread; futures end as {@link ReplicatedStore}'s do, or
- * with {@link MusterException} or {@link TooManySignInsException}.
+ * Signs users in with a password, and authenticates the session secrets that they get in return.
+ * Thread-safe and non-blocking. Futures fail with {@link MusterException} if a request is rejected.
  */
 public final class SignIns {
   private static final String ENDS = "ends";
@@ -45,9 +44,6 @@ public final class SignIns {
   private final SignInThrottle byUser;
   private final SignInThrottle byAddress;
 
-  /**
-   * @param clock the time in milliseconds since 1970
-   */
   public SignIns(Users users, ReplicatedStore store, Steps steps, LongSupplier clock) {
     this.store = store;
     this.steps = steps;
@@ -58,16 +54,14 @@ public final class SignIns {
     this.byAddress = new SignInThrottle(AccessLimits.FAILURES_FREE_OF_ADDRESS, clock);
   }
 
-  // ---- signing in
-
   /**
-   * Somebody who says who they are.
+   * The credentials of a sign-in attempt.
    *
-   * @param address where they are
-   * @param browser what {@link SignedIn#browser} told it, if it ever did
+   * @param address the client's network address
+   * @param browser the device secret from an earlier sign-in, if any
    */
   public record Attempt(String name, String password, String address, @Nullable String browser) {
-    /** Never the password: this gets into logs. */
+    /** Omits the password, so that it is safe to log. */
     @Override
     public String toString() {
       return "Attempt[" + name + ", " + address + "]";
@@ -75,26 +69,25 @@ public final class SignIns {
   }
 
   /**
-   * A user who is in.
+   * A successful sign-in.
    *
-   * @param secret what they show from now on
-   * @param browser what their browser shows when they sign in again: for as long as it does, nobody
-   *     who guesses from elsewhere makes them wait
+   * @param secret authenticates later requests
+   * @param browser the device secret, which exempts later sign-ins from the delays that other
+   *     clients' failures cause
    */
   public record SignedIn(Identity who, String secret, String browser, long revision) {
-    /** Never the secrets: this gets into logs. */
+    /** Omits the secrets, so that it is safe to log. */
     @Override
     public String toString() {
       return "SignedIn[" + who + "]";
     }
   }
 
-  /** Whether there is such a user, as this node knows it. */
   public boolean knows(String name) {
     return Users.node(store.local(), name) != null;
   }
 
-  /** Lets a user in who knows the password. */
+  /** Verifies the password and opens a session. Rehashes the password if its hash is outdated. */
   public CompletableFuture<SignedIn> signIn(Attempt attempt) {
     return prove(attempt)
         .thenCompose(
@@ -107,10 +100,9 @@ public final class SignIns {
   }
 
   /**
-   * Gives a user another password, who is signed out everywhere else.
+   * Changes a password, and replaces all the user's sessions with a new one.
    *
-   * @param attempt with the old one
-   * @param act recorded with it
+   * @param attempt holds the old password
    */
   public CompletableFuture<SignedIn> changePassword(Attempt attempt, String password, Act act) {
     Passwords.check(attempt.name(), password);
@@ -123,10 +115,8 @@ public final class SignIns {
   }
 
   /**
-   * Sees to it that the password is right. Whether there is such a user changes neither the answer
-   * nor how long it takes.
-   *
-   * @return what is kept of it
+   * Verifies the password and returns its stored hash. An unknown user gets the same error as a
+   * wrong password, after the same time.
    */
   private CompletableFuture<String> prove(Attempt attempt) {
     Runnable forgive;
@@ -163,25 +153,21 @@ public final class SignIns {
         "The username or password is incorrect, or the user is disabled.");
   }
 
-  /**
-   * Has those wait who guess.
-   *
-   * @return to be run if it was no guess
-   */
+  /** Counts the attempt against the throttles, and returns a task that takes it back. */
   private Runnable begin(Attempt attempt, @Nullable Node user) {
     Secret browser = browser(attempt, user);
     if (browser != null) {
-      String known = "/" + browser.digest(); // no user's name
+      String known = "/" + browser.digest(); // A username cannot start with a slash.
       byUser.begin(known);
       return () -> byUser.forgive(known);
     }
-    // What cannot be a name may be long.
+    // Invalid names share one entry, because they can be arbitrarily long.
     String name = Role.isName(attempt.name()) ? attempt.name() : "";
     byUser.begin(name);
     try {
       byAddress.begin(attempt.address());
     } catch (TooManySignInsException waiting) {
-      byUser.forgive(name); // nobody has looked at the password
+      byUser.forgive(name); // The password was not checked.
       throw waiting;
     }
     return () -> {
@@ -190,7 +176,9 @@ public final class SignIns {
     };
   }
 
-  /** What the browser shows, if the user has signed in with it. */
+  /**
+   * Returns the attempt's device secret if the user has signed in with it before, otherwise null.
+   */
   private static @Nullable Secret browser(Attempt attempt, @Nullable Node user) {
     Secret shown =
         attempt.browser() == null ? null : Secret.parse(Secret.BROWSER, attempt.browser());
@@ -207,9 +195,9 @@ public final class SignIns {
   }
 
   /**
-   * What is to be kept of the password from now on.
+   * A new password hash to store.
    *
-   * @param act null if it is the same password
+   * @param act the audit event, or null if the same password was only rehashed
    */
   private record Renewal(String hash, @Nullable Act act) {}
 
@@ -262,7 +250,7 @@ public final class SignIns {
         });
   }
 
-  /** The newest ones, this one the last. */
+  /** Moves the device to the end of the list, and drops the oldest devices beyond the limit. */
   private static List<String> with(Secret browser, List<String> browsers) {
     List<String> newest = new ArrayList<>(browsers);
     newest.remove("");
@@ -272,7 +260,7 @@ public final class SignIns {
         Math.max(0, newest.size() - AccessLimits.BROWSERS_OF_USER_MAX), newest.size());
   }
 
-  /** Makes room for another sign-in. */
+  /** Deletes expired sessions, and the least recently used ones if the user is at the limit. */
   private static List<Change> forgetOld(Path path, Node user, long now) {
     List<Map.Entry<String, Node>> newest = new ArrayList<>(user.children().entrySet());
     newest.removeIf(signIn -> isOver(signIn.getValue(), now));
@@ -294,17 +282,15 @@ public final class SignIns {
     return Long.parseLong(signIn.attributes().getOrDefault(ENDS, "0")) <= now;
   }
 
-  // ---- being in
-
-  /** Whether a text is what a user shows, and not a token. */
+  /** Returns whether the text has the prefix of a session secret rather than an API token. */
   public static boolean isSecret(String text) {
     return text.startsWith(Secret.SIGN_IN);
   }
 
   /**
-   * Who shows this, as this node knows it.
+   * Authenticates a session secret against this node's state.
    *
-   * @throws MusterException if it is nobody's, or nobody's any more
+   * @throws MusterException if the session is unknown or has ended
    */
   public Identity authenticate(String text) {
     State state = store.local();
@@ -324,7 +310,7 @@ public final class SignIns {
     return Users.PATH.child(secret.name()).child(secret.digest());
   }
 
-  /** Ends a sign-in; nothing if it is none. */
+  /** Ends a session. Does nothing if it does not exist. */
   public CompletableFuture<Void> signOut(String text) {
     Secret secret = Secret.parse(Secret.SIGN_IN, text);
     if (secret == null || store.local().tree().find(path(secret)) == null) {

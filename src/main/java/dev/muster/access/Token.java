@@ -6,12 +6,11 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
 /**
- * What is known of a token; not what proves that one has it.
+ * An API token without its secret.
  *
- * @param roles names of roles
- * @param createdBy who created it; empty if that was not known
- * @param expiresMillis when it ends; null if it does not
- * @param lastUsedMillis to within {@link AccessLimits#LAST_USED_MILLIS}; null if it was not used
+ * @param createdBy empty if the creator was not authenticated
+ * @param expiresMillis null if the token does not expire
+ * @param lastUsedMillis accurate to {@link AccessLimits#LAST_USED_MILLIS}; null if never used
  */
 public record Token(
     String name,
@@ -42,7 +41,6 @@ public record Token(
     return expiresMillis != null && expiresMillis <= nowMillis;
   }
 
-  /** Whoever has it. */
   public Identity identity() {
     return new Identity(Identity.Kind.TOKEN, name, roles);
   }

@@ -28,14 +28,13 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * The tokens that programs and people show. Methods return at once, from any thread; futures end as
- * {@link ReplicatedStore}'s do, or with {@link MusterException}.
+ * Creates, deletes and authenticates API tokens. Thread-safe and non-blocking. Futures fail with
+ * {@link MusterException} if a write is rejected.
  */
 public final class Tokens {
-  /** What every token starts with. */
   public static final String PREFIX = Secret.TOKEN;
 
-  /** Where they are; exists from the first one on, and stays. */
+  /** The parent of all tokens. It is created with the first token and never deleted. */
   public static final Path PATH = AccessNodes.TOKENS;
 
   private static final String DIGEST = "sha256";
@@ -47,9 +46,6 @@ public final class Tokens {
 
   private final Uses uses;
 
-  /**
-   * @param clock the time in milliseconds since 1970
-   */
   public Tokens(ReplicatedStore store, Steps steps, LongSupplier clock) {
     this.store = store;
     this.steps = steps;
@@ -57,22 +53,20 @@ public final class Tokens {
     this.uses = new Uses(store);
   }
 
-  // ---- using
-
-  /** Whether a text has the form of a token; whose it is, if anybody's, is not known by that. */
+  /** Returns whether the text has the format of a token, without authenticating it. */
   public static boolean isToken(String text) {
     return Secret.parse(Secret.TOKEN, text) != null;
   }
 
-  /** Whether a token has expired since it was authenticated. */
+  /** Returns whether a token has expired since it was authenticated. */
   public boolean isExpired(Token token) {
     return token.isExpired(clock.getAsLong());
   }
 
   /**
-   * Whose token this is, as this node knows it.
+   * Authenticates a token against this node's state.
    *
-   * @throws MusterException if it is nobody's, or nobody's any more
+   * @throws MusterException if the token is unknown, deleted or expired
    */
   public Token authenticate(String text) {
     Secret secret = Secret.parse(Secret.TOKEN, text);
@@ -119,18 +113,12 @@ public final class Tokens {
         "The token is not valid for this cluster. It may have been deleted.");
   }
 
-  // ---- giving and taking
-
   /**
-   * A token that shall be.
+   * A token to create. The constructor rejects invalid names and values beyond the limits.
    *
-   * @param roles that exist
-   * @param seconds until it expires; null if it does not
+   * @param seconds the lifetime, or null if the token does not expire
    */
   public record Wish(String name, List<String> roles, @Nullable Long seconds) {
-    /**
-     * @throws MusterException if the name is none
-     */
     public Wish {
       if (!Role.isName(name)) {
         throw new MusterException(
@@ -149,24 +137,15 @@ public final class Tokens {
     }
   }
 
-  /**
-   * A new token.
-   *
-   * @param text what its owner shows; told now and never again
-   */
+  /** A new token with its secret text, which cannot be read again. */
   public record Created(Token token, String text, long revision) {
-    /** Never the secret: this gets into logs. */
+    /** Omits the secret, so that it is safe to log. */
     @Override
     public String toString() {
       return "Created[" + token + "]";
     }
   }
 
-  /**
-   * Creates a token.
-   *
-   * @param act who does so, recorded with it
-   */
   public CompletableFuture<Created> create(Wish wish, Act act) {
     Secret secret = Secret.create(Secret.TOKEN, wish.name(), random);
     return steps.run(PATH, state -> create(state, wish, secret, act));
@@ -210,7 +189,7 @@ public final class Tokens {
         done -> new Created(token, secret.text(), done.revision()));
   }
 
-  /** The first few that have been over for long: there is room again as it is needed. */
+  /** Deletes a few tokens that expired long ago, and returns their number. */
   private static int forgetExpired(Node all, long now, List<Change> changes) {
     int before = changes.size();
     all.children().entrySet().stream()
@@ -223,17 +202,17 @@ public final class Tokens {
     return changes.size() - before;
   }
 
-  /** The text of a token that may become one. */
+  /** Generates a secret for {@link #createFirst}, without storing it. */
   public String draw(String name) {
     return Secret.create(Secret.TOKEN, name, random).text();
   }
 
   /**
-   * Creates an administrator's token if the cluster never had any.
+   * Creates the initial administrator token, unless the cluster has ever had a token.
    *
-   * @param text that was {@link #draw}n; the same one again if it is not known what became of it
-   * @param keep is run before it counts, so that it cannot be lost; perhaps in vain
-   * @return whether it did
+   * @param text from {@link #draw}; pass the same text to retry after an unknown outcome
+   * @param keep saves the text. It runs before the write, which may still fail
+   * @return whether the token was created
    */
   public CompletableFuture<Boolean> createFirst(String text, Runnable keep) {
     Secret secret = Secret.parse(Secret.TOKEN, text);
@@ -263,7 +242,7 @@ public final class Tokens {
         });
   }
 
-  /** Deletes a token: from then on, nobody gets in by it. */
+  /** Deletes a token, which revokes it at once. */
   public CompletableFuture<Long> delete(String name, Act act) {
     return steps.run(
         PATH,
@@ -275,12 +254,10 @@ public final class Tokens {
         });
   }
 
-  // ---- looking
-
   /**
-   * What is known of a token.
+   * Returns a token.
    *
-   * @throws MusterException if there is none of this name
+   * @throws MusterException if it does not exist
    */
   public static Token find(State state, String name) {
     Node node = Role.isName(name) ? state.tree().find(PATH.child(name)) : null;

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where access to a node of the tree is given: what it is elsewhere in the API, or its own address
- * if it is nothing.
+ * Maps tree paths to the resource addresses that grants refer to. Items and services have the same
+ * address as in the rest of the API. Other nodes are addressed below {@code /tree}.
  */
 public final class TreeAddresses {
   public static final String NAMESPACES = "namespaces";
@@ -15,7 +15,7 @@ public final class TreeAddresses {
 
   private TreeAddresses() {}
 
-  /** The address of a node, by the segments of its path. */
+  /** Returns the address of the node with these path segments. */
   public static Address of(List<String> path) {
     if (path.isEmpty()) {
       return Address.ALL;
@@ -36,15 +36,18 @@ public final class TreeAddresses {
   }
 
   /**
-   * The address of what belongs to an item whose name is one segment of the path.
+   * Returns the address of the item whose encoded name is one segment of the path.
    *
-   * @param namespace where in the path its namespace is; the item comes next
+   * @param namespace the index of the namespace segment, which the item's segment follows
    */
   public static Address ofItem(List<String> path, int namespace) {
     return in(path, namespace, CONFIGS, named(path, namespace));
   }
 
-  /** All namespaces, or what is below the one at a place of the path. */
+  /**
+   * Returns an address within the namespace at the index, or that of all namespaces if the path
+   * ends earlier.
+   */
   private static Address in(List<String> path, int at, String kind, List<String> named) {
     if (path.size() <= at) {
       return Address.of(NAMESPACES);
@@ -54,7 +57,7 @@ public final class TreeAddresses {
     return new Address(address);
   }
 
-  /** The path with an item's name, which is one segment there, in its own segments. */
+  /** Decodes the item's name in the path and splits it at its slashes. */
   private static List<String> named(List<String> path, int namespace) {
     int item = namespace + 1;
     if (path.size() <= item) {

@@ -6,13 +6,11 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
 /**
- * What is known of a user; not what is kept of the password.
+ * A user without the password hash.
  *
- * @param roles names of roles
- * @param disabled whether they are kept out for now
- * @param createdBy who created them; empty if that was not known
- * @param lastSignInMillis null if they never signed in
- * @param revision that last modified what is known of them; to sign in does so, too
+ * @param createdBy empty if the creator was not authenticated
+ * @param lastSignInMillis null if the user never signed in
+ * @param revision the last modification; signing in counts as one
  */
 public record User(
     String name,

@@ -26,12 +26,11 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * The people who sign in with a password, as administrators see to them; how they get in is {@link
- * SignIns}' part. Methods return at once, from any thread; futures end as {@link ReplicatedStore}'s
- * do, or with {@link MusterException} or {@link TooManySignInsException}.
+ * Creates, updates and deletes users. {@link SignIns} authenticates them. Thread-safe and
+ * non-blocking. Futures fail with {@link MusterException} if a write is rejected.
  */
 public final class Users {
-  /** Where they are. Below each are their sign-ins. */
+  /** The parent of all users. A user's children are its sign-in sessions. */
   public static final Path PATH = AccessNodes.USERS;
 
   static final String PASSWORD = "password";
@@ -45,15 +44,12 @@ public final class Users {
     this.steps = steps;
   }
 
-  // ---- giving and taking
-
   /**
-   * A user as they shall be.
+   * A user to create or update. The constructor rejects invalid names and weak passwords.
    *
-   * @param roles that exist
-   * @param disabled null for as they are
-   * @param password null for the one that they have, or one that is drawn for somebody new
-   * @param draws whether another one is drawn also for who has one
+   * @param disabled null to keep the current value
+   * @param password null to keep the current password, or to generate one for a new user
+   * @param draws whether to generate a password for an existing user too
    */
   public record Wish(
       String name,
@@ -61,9 +57,6 @@ public final class Users {
       @Nullable Boolean disabled,
       @Nullable String password,
       boolean draws) {
-    /**
-     * @throws MusterException if the name is none, or the password would be guessed
-     */
     public Wish {
       if (!Role.isName(name)) {
         throw new MusterException(
@@ -76,20 +69,20 @@ public final class Users {
       }
     }
 
-    /** Never the password: this gets into logs. */
+    /** Omits the password, so that it is safe to log. */
     @Override
     public String toString() {
-      return "Wish[" + name + ", " + roles + "]";
+      return "Spec[" + name + ", " + roles + "]";
     }
   }
 
   /**
-   * What became of a user.
+   * The result of a write.
    *
-   * @param password that was drawn; told now and never again. Null if none was.
+   * @param password the generated password, which cannot be read again, or null
    */
   public record Written(boolean created, @Nullable String password, long revision) {
-    /** Never the password: this gets into logs. */
+    /** Omits the password, so that it is safe to log. */
     @Override
     public String toString() {
       return "Written[" + created + ", " + revision + "]";
@@ -97,10 +90,10 @@ public final class Users {
   }
 
   /**
-   * Creates a user, or changes one. Other roles hold at once; who is disabled, or has another
-   * password, is signed out everywhere.
+   * Creates or updates a user. Role changes apply at once. Disabling the user or changing the
+   * password ends all the user's sessions.
    *
-   * @param act who does so, recorded with it; made when it is known whether the password is new
+   * @param act builds the audit event, given whether the password changes
    */
   public CompletableFuture<Written> put(
       Wish wish, Precondition precondition, Function<Boolean, Act> act) {
@@ -133,7 +126,7 @@ public final class Users {
           Guard asSeen =
               AccessWrites.guard(precondition, "the user '" + wish.name() + "'", path, present);
           if (present == null && hash == null) {
-            throw unknown(wish.name()); // any more
+            throw unknown(wish.name()); // The user was deleted since the first read.
           }
           if (present != null && drawn != null && !wish.draws()) {
             throw new MusterException(
@@ -183,14 +176,14 @@ public final class Users {
     }
   }
 
-  /** Ends all sign-ins of a user. */
+  /** Returns the changes that end all of a user's sessions. */
   static List<Change> signOut(Path user, Node node) {
     return node.children().keySet().stream()
         .map(signIn -> (Change) new Change.Delete(user.child(signIn)))
         .toList();
   }
 
-  /** Deletes a user, who is signed out everywhere. */
+  /** Deletes a user and ends the user's sessions. */
   public CompletableFuture<Long> delete(String name, Precondition precondition, Act act) {
     return steps.run(
         PATH,
@@ -205,16 +198,14 @@ public final class Users {
         });
   }
 
-  // ---- looking
-
   static @Nullable Node node(State state, String name) {
     return Role.isName(name) ? state.tree().find(PATH.child(name)) : null;
   }
 
   /**
-   * What is known of a user.
+   * Returns a user.
    *
-   * @throws MusterException if there is none of this name
+   * @throws MusterException if the user does not exist
    */
   public static User find(State state, String name) {
     Node node = node(state, name);

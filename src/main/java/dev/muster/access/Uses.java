@@ -10,12 +10,15 @@ import dev.muster.store.core.Path;
 import dev.muster.store.replicated.ReplicatedStore;
 import java.util.List;
 
-/** Notes when something was last used; not each time, for every note is an entry of the log. */
+/**
+ * Records when a token or session was last used. Each write is a Raft log entry, so most uses are
+ * skipped.
+ */
 final class Uses {
 
   private final ReplicatedStore store;
 
-  /** When it was last tried to note a use. */
+  /** The time of the last write attempt for each credential. */
   private final Cache<Path, Long> noted =
       Caffeine.newBuilder().executor(Runnable::run).maximumSize(AccessLimits.TOKENS_MAX).build();
 
@@ -23,7 +26,7 @@ final class Uses {
     this.store = store;
   }
 
-  /** Once an hour; once a minute as long as it fails, which may be for long. */
+  /** Records a use at most once an hour. While writes fail, tries at most once a minute. */
   void note(Path path, Node node, long now) {
     String lastUsed = node.attributes().get(AccessNodes.LAST_USED);
     if (lastUsed != null && now - Long.parseLong(lastUsed) < AccessLimits.LAST_USED_MILLIS) {

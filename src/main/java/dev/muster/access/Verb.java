@@ -5,38 +5,37 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What can be done with something. None of them includes another. */
+/** The operations that a grant can allow. No verb implies another. */
 public enum Verb {
-  /** Read it, wait for changes of it, say that they have arrived. */
+  /** Read and watch a resource, and confirm the delivery of its changes. */
   READ,
-  /** Read the contents of items that are secret, beside reading them. */
+  /** Read the content of secret items. Also requires {@link #READ}. */
   REVEAL,
-  /** Change nodes of the tree, and how a service is served. */
+  /** Change tree nodes and service settings. */
   WRITE,
   /** Change configuration items, with their schemas and metadata. */
   PUBLISH,
-  /** Approve the change requests of others. */
+  /** Approve other people's change requests. */
   APPROVE,
-  /** Register instances of a service, keep and remove them. */
+  /** Register, renew and deregister service instances. */
   REGISTER,
-  /** Use locks, elections, semaphores and what else coordinates. */
+  /** Use locks, elections, semaphores and the other coordination primitives. */
   LOCK,
-  /** Create and delete namespaces, act by force, set what holds for the cluster, give access. */
+  /** Manage namespaces, cluster settings and access control, and force operations. */
   ADMIN;
 
   private final String text = name().toLowerCase(Locale.ROOT);
 
-  /** As users write it: {@code read}. */
+  /** Returns the name in the API, such as {@code read}. */
   public String text() {
     return text;
   }
 
-  /** The verb of that text. */
   public static Optional<Verb> of(String text) {
     return Arrays.stream(values()).filter(verb -> verb.text.equals(text)).findFirst();
   }
 
-  /** All of them, for people. */
+  /** Returns the names of all verbs, for error messages. */
   public static String known() {
     return Arrays.stream(values()).map(Verb::text).collect(Collectors.joining(", "));
   }

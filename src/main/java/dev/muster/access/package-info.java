@@ -1,6 +1,6 @@
 /**
- * Who may do what: identities, the roles that they have, and the one place that decides. Doors find
- * out who asks and for what; {@link dev.muster.access.Authority} says whether.
+ * Authentication, role-based authorization and rate limiting. This package holds the limits and the
+ * storage layout that its subpackages share.
  */
 @NullMarked
 package dev.muster.access;

@@ -13,17 +13,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where something that is coordinated by has its node: {@code
- * /muster/coordination/{namespace}/{collection}/{name}}. The node is a container: there from the
- * first use on, gone a while after the last.
+ * Identifies a coordination primitive, stored at {@code
+ * /muster/coordination/{namespace}/{collection}/{name}}. That node is a container: it is created on
+ * first use and garbage-collected some time after it becomes empty.
  *
- * <p>It is decided about as a whole: whoever changes anything in it guards that by nothing in it
- * having changed since it was looked at. See {@code docs/decisions/0010-coordination.md}.
+ * <p>A write is guarded by the revision of the primitive's whole subtree. See {@code
+ * docs/decisions/0010-coordination.md}.
  *
  * @param collection such as {@code locks}
  */
 public record Place(String namespace, String collection, String name) {
-  /** What holds all places. */
   public static final Path ALL = NamespaceNodes.COORDINATION;
 
   private static final int DEPTH = 5;
@@ -31,17 +30,15 @@ public record Place(String namespace, String collection, String name) {
   private static final int COLLECTION = 3;
   private static final int NAME = 4;
 
-  /** What holds the places of a namespace. */
   public static Path of(String namespace) {
     return ALL.child(namespace);
   }
 
-  /** What holds all of a kind in a namespace. */
   public static Path of(String namespace, String collection) {
     return of(namespace).child(collection);
   }
 
-  /** The place that a path is at or in; absent if it is in none. */
+  /** Returns the key of the primitive that contains the path, or null. */
   public static @Nullable Place at(Path path) {
     return path.depth() >= DEPTH && path.isAtOrUnder(ALL)
         ? new Place(path.segment(NAMESPACE), path.segment(COLLECTION), path.segment(NAME))
@@ -53,7 +50,7 @@ public record Place(String namespace, String collection, String name) {
   }
 
   /**
-   * Its node; absent if nothing is known of it.
+   * Returns the primitive's node, or null if it is unused.
    *
    * @throws MusterException if the namespace does not exist
    */
@@ -70,7 +67,7 @@ public record Place(String namespace, String collection, String name) {
         "Namespace '" + namespace + "' does not exist. Create it first.");
   }
 
-  /** That all of it is as it was in this state. */
+  /** Returns guards that fail if anything in the primitive changes after this state. */
   public List<Guard> unchanged(State state) {
     Node node = state.tree().find(path());
     return node == null
@@ -78,12 +75,12 @@ public record Place(String namespace, String collection, String name) {
         : List.of(new Guard.Unchanged(path(), node.stat().subtreeRevision()));
   }
 
-  /** What has to be made before anything can be created in it; nothing if it is there. */
+  /** Returns the changes that create the primitive's node, or none if it exists. */
   public List<Change> prepare(State state) {
     return state.tree().find(path()) == null ? prepare() : List.of();
   }
 
-  /** As {@link #prepare(State)}, for who has not looked: what is there stays as it is. */
+  /** Returns changes that create the primitive's node unless it exists at commit. */
   public List<Change> prepare() {
     return List.of(
         new Change.Ensure(path().parent(), Life.persistent()),

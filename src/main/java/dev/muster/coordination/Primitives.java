@@ -20,11 +20,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
-/** What all recipes do alike. */
+/** Reads, checks and writes that all coordination primitives share. */
 public final class Primitives {
   private Primitives() {}
 
-  /** Submits changes of a place that has been looked at, which is made if need be. */
+  /**
+   * Submits changes that require the primitive to be unchanged, and creates its node if necessary.
+   */
   public static <T> Step<T> submit(
       State state, Place place, List<Change> changes, Function<Reply.Done, T> answer) {
     List<Change> all = new ArrayList<>(place.prepare(state));
@@ -32,7 +34,7 @@ public final class Primitives {
     return new Step.Submit<>(new Command.Transact(place.unchanged(state), all), answer);
   }
 
-  /** The stat of the node that the last change of a transaction made or set. */
+  /** Returns the stat of the node that a transaction's last change created or updated. */
   public static Stat lastStat(Reply.Done done) {
     Stat stat = done.outcomes().get(done.outcomes().size() - 1).stat();
     if (stat == null) {
@@ -59,7 +61,10 @@ public final class Primitives {
     }
   }
 
-  /** The children whose names begin so. The character that follows the hyphen ends them. */
+  /**
+   * Returns the children with a prefix, which must end in '-'. The next character, '.', bounds the
+   * range.
+   */
   public static SortedMap<String, Node> children(@Nullable Node node, String prefix) {
     return node == null
         ? TreePMap.empty()

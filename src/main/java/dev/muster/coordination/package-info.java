@@ -1,4 +1,4 @@
-/** Who is present, and what follows from it: sessions, which own ephemeral nodes. */
+/** Coordination primitives. This package holds the keys, limits and helpers that they share. */
 @NullMarked
 package dev.muster.coordination;
 

@@ -36,7 +36,7 @@ class RateLimiterTest {
         .join();
   }
 
-  /** Asks until there is no room. */
+  /** Sends requests until one is rejected, and returns how many were allowed. */
   private long taken(Rate rate, String name) {
     for (long taken = 0; taken < 10_000; taken++) {
       if (limiter.take(store.local(), rate, name) > 0) {
@@ -54,7 +54,7 @@ class RateLimiterTest {
     long begun = System.nanoTime();
     long taken = taken(Rate.IDENTITY_WRITES, "loop");
     long back = 10 * (1 + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun));
-    assertTrue(taken >= burst && taken <= burst + back, taken + " with " + back);
+    assertTrue(taken >= burst && taken <= burst + back, taken + " allowed, refilled " + back);
     assertEquals(0, limiter.take(store.local(), Rate.IDENTITY_WRITES, "other"));
     assertEquals(0, limiter.take(store.local(), Rate.IDENTITY_READS, "loop"));
   }

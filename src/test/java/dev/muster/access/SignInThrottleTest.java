@@ -22,7 +22,7 @@ class SignInThrottleTest {
     List<Long> waits = new ArrayList<>();
     for (int i = 0; i < 11; i++) {
       long wait = refused("jane");
-      assertEquals(wait, refused("jane"), "what is refused does not count");
+      assertEquals(wait, refused("jane"), "a throttled attempt does not count");
       waits.add(wait / 1_000);
       now += wait;
       throttle.begin("jane");

@@ -129,7 +129,7 @@ class TokensTest {
     refused(ErrorCode.INVALID_TOKEN, () -> tokens.authenticate(expiring));
 
     create("next", null);
-    assertNotNull(Tokens.find(store.local(), "expiring"), "told of for a while");
+    assertNotNull(Tokens.find(store.local(), "expiring"), "an expired token stays listed");
     now += 31 * DAY;
     create("last", null);
     refused(ErrorCode.UNKNOWN_TOKEN, () -> Tokens.find(store.local(), "expiring"));
@@ -144,7 +144,7 @@ class TokensTest {
     long revision = store.local().revision();
     now += AccessLimits.LAST_USED_MILLIS - 1;
     tokens.authenticate(text);
-    create("other", null); // behind whatever would have been noted
+    create("other", null); // Commits after any pending write of the last use.
     assertEquals(revision + 1, store.local().revision());
     now += 1;
     tokens.authenticate(text);
@@ -154,7 +154,7 @@ class TokensTest {
   private void awaitUse(long millis) {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
     while (!Long.valueOf(millis).equals(Tokens.find(store.local(), "ci").lastUsedMillis())) {
-      assertTrue(System.nanoTime() < deadline, "its use is noted");
+      assertTrue(System.nanoTime() < deadline, "the last use is recorded");
       Thread.onSpinWait();
     }
   }
@@ -172,7 +172,8 @@ class TokensTest {
     refused(ErrorCode.INVALID_TOKEN, () -> tokens.authenticate(late));
 
     get(tokens.delete("admin", ACT));
-    assertFalse(get(tokens.createFirst(first, () -> kept.add(first))), "deleted for good");
+    assertFalse(
+        get(tokens.createFirst(first, () -> kept.add(first))), "a deleted token is not recreated");
   }
 
   @Test
@@ -183,8 +184,6 @@ class TokensTest {
     refused(ErrorCode.INVALID_NAME, () -> create("a/b", null));
     refused(ErrorCode.INVALID_NAME, () -> create("", null));
   }
-
-  // ---- roles
 
   private static Role role(String name, Verb verb, String on) {
     return new Role(name, "", List.of(new Grant(EnumSet.of(verb), Address.parse(on))));

@@ -104,8 +104,11 @@ class UsersTest {
     assertEquals(now, Users.find(store.local(), "jane").lastSignInMillis());
     assertNotEquals(jane.secret(), signIn("jane", written.password()).secret());
 
-    assertNull(put("jane", null, "admin").password(), "the same as before");
-    assertEquals(List.of("admin"), signIns.authenticate(jane.secret()).roles(), "at once");
+    assertNull(put("jane", null, "admin").password(), "the password is unchanged");
+    assertEquals(
+        List.of("admin"),
+        signIns.authenticate(jane.secret()).roles(),
+        "new roles apply immediately");
   }
 
   @Test
@@ -133,7 +136,7 @@ class UsersTest {
     put("jane", PASSWORD);
     put("joe", PASSWORD);
     put(new Users.Wish("joe", List.of(), true, null, false));
-    put(new Users.Wish("joe", List.of(), null, null, false)); // who is kept out stays so
+    put(new Users.Wish("joe", List.of(), null, null, false)); // The user stays disabled.
     List<String> told = new ArrayList<>();
     told.add(wrong("jane", "incorrect horse"));
     told.add(wrong("joe", PASSWORD));
@@ -151,11 +154,11 @@ class UsersTest {
         refused(ErrorCode.WRONG_PASSWORD, () -> signIn(name, password)).getMessage());
   }
 
-  /** They go through the same narrow place, which is full after so many. */
+  /** Unknown users go through the hashing queue too, so enough of them overflow it. */
   @Test
   void whoDoesNotExistTakesAsLong() {
     long full = 0;
-    for (int tries = 0; full == 0 && tries < 5; tries++) { // else this thread stood still
+    for (int tries = 0; full == 0 && tries < 5; tries++) { // Retries if this thread was paused.
       full = refusedOf(2 * AccessLimits.HASHES_WAITING_MAX);
     }
     assertTrue(full > 0);
@@ -179,8 +182,6 @@ class UsersTest {
     }
     return full;
   }
-
-  // ---- the end of a sign-in
 
   @Test
   void endsWithSignOutAndWithItsUser() {
@@ -233,8 +234,6 @@ class UsersTest {
     assertEquals(AccessLimits.SIGN_INS_OF_USER_MAX, user.children().size());
   }
 
-  // ---- passwords
-
   @Test
   void whoKnowsTheOldPasswordChoosesAnother() {
     put("jane", PASSWORD);
@@ -276,7 +275,9 @@ class UsersTest {
     assertThrows(LimitExceededException.class, () -> Passwords.check("jane", "x7$k".repeat(40)));
   }
 
-  /** One of the reference implementation's own tests, with other parameters than ours. */
+  /**
+   * Uses a test vector of the Argon2 reference implementation, whose parameters differ from ours.
+   */
   @Test
   void oldHashesAreReadAndMadeAnew() {
     String old =
@@ -305,8 +306,6 @@ class UsersTest {
                     new Change.SetAttributes(
                         Users.PATH.child(name), user.attributes().plus(Users.PASSWORD, hash))))));
   }
-
-  // ---- guessing
 
   @Test
   void whoGuessesWaitsAndWhoIsKnownDoesNot() {

@@ -28,9 +28,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whole numbers of 64 bits that many change at once, and none of their changes is lost. A counter
- * that nobody has set is 0. Methods return at once, from any thread; futures end as {@link
- * ReplicatedStore}'s do, and with {@link MusterException} where the answer is no.
+ * Atomic 64-bit counters. A counter that is not set has the value 0. Thread-safe and non-blocking.
+ * Futures fail with {@link MusterException} if a write is rejected.
  */
 public final class Counters {
   public static final String COLLECTION = "counters";
@@ -43,30 +42,22 @@ public final class Counters {
     this.steps = steps;
   }
 
-  /** The same, submitting by way of another ledger. */
+  /** Returns a copy that writes through another store, such as a fenced one. */
   public Counters over(ReplicatedStore store) {
     return new Counters(steps.over(store));
   }
 
-  /**
-   * Where a counter is.
-   *
-   * @throws MusterException if the name is none
-   */
+  /** Returns a counter's key, or fails if the name is invalid. */
   public static Place place(String namespace, String name) {
     return new Place(namespace, COLLECTION, CoordinationLimits.checkName("counter", name));
   }
 
-  /** Where changes of its value happen. */
+  /** Returns the path of the node that stores the value. */
   public static Path value(Place place) {
     return place.path().child(VALUE);
   }
 
-  /**
-   * A counter as one state has it.
-   *
-   * @param modifiedRevision that gave it its value; 0 if it was never set, or is deleted
-   */
+  /** A counter's value. The revision is 0 if the counter is not set. */
   public record Counter(long value, long modifiedRevision) {
     static final Counter UNSET = new Counter(0, 0);
 
@@ -76,28 +67,18 @@ public final class Counters {
   }
 
   /**
-   * A counter after a change, or after one that changed nothing.
+   * The result of a write.
    *
-   * @param before its value until then
-   * @param created whether it was not set, and who sets it has done so; not told to who adds
-   * @param revision that has it so
+   * @param created whether {@link #set} created the counter; always false for {@link #add}
    */
   public record Changed(long before, Counter after, boolean created, long revision) {}
 
-  /**
-   * A counter in a state.
-   *
-   * @throws MusterException if the namespace does not exist
-   */
+  /** Reads a counter, or fails if the namespace does not exist. */
   public static Counter of(State state, Place place) {
     return of(place.find(state));
   }
 
-  /**
-   * As {@link #of(State, Place)}.
-   *
-   * @param node the place's; absent if nobody uses it
-   */
+  /** Reads a counter from its node, which is null if the counter is unused. */
   public static Counter of(@Nullable Node node) {
     Node value = node == null ? null : node.child(VALUE);
     return value == null
@@ -106,8 +87,8 @@ public final class Counters {
   }
 
   /**
-   * Adds to a counter; fails with {@link ErrorCode#COUNTER_OVERFLOW} rather than wrap. The log does
-   * the sum: however many add, nobody is overtaken, and nobody waits for a turn.
+   * Adds to a counter, or fails with {@link ErrorCode#COUNTER_OVERFLOW}. The state machine computes
+   * the sum, so concurrent additions never conflict or queue.
    */
   public CompletableFuture<Changed> add(Place place, long delta) {
     List<Change> changes = new ArrayList<>(place.prepare());
@@ -145,7 +126,7 @@ public final class Counters {
         .with(Map.of("value", refused.actual(), "add", delta));
   }
 
-  /** Sets a counter, if it is as demanded. */
+  /** Sets a counter if the precondition holds. */
   public CompletableFuture<Changed> set(Place place, long value, Precondition precondition) {
     return steps.run(
         place.path(),
@@ -170,7 +151,7 @@ public final class Counters {
   }
 
   private static Step<Changed> replace(Place place, long value, Precondition precondition) {
-    // To add nothing tells what it is at this point of the log: others may have added meanwhile.
+    // Adding 0 returns the value at commit, which concurrent additions may have changed.
     List<Change> changes =
         List.of(new Change.Add(value(place), 0), new Change.SetData(value(place), number(value)));
     return new Step.Submit<>(
@@ -182,22 +163,17 @@ public final class Counters {
     return Bytes.utf8(Long.toString(value));
   }
 
-  /** What the transaction found or made by that change. */
+  /** Returns the sum that the transaction's change at this index produced. */
   private static long sum(Reply.Done done, int change) {
     return Objects.requireNonNull(
         done.outcomes().get(change).sum(), "The addition returned no sum.");
   }
 
-  /** The counter that the last change of a transaction left. */
   private static Counter counter(long value, Reply.Done done) {
     return new Counter(value, Primitives.lastStat(done).modifiedRevision());
   }
 
-  /**
-   * Deletes a counter, if it is as demanded: it is 0 then. One that is not set stays so.
-   *
-   * @return the revision that has it so
-   */
+  /** Deletes a counter if the precondition holds, and returns the revision. Idempotent. */
   public CompletableFuture<Long> delete(Place place, Precondition precondition) {
     return steps.run(
         place.path(),
@@ -219,8 +195,8 @@ public final class Counters {
   }
 
   /**
-   * That a counter that was set is so still, and unchanged only if that is demanded: those who add
-   * all the time must not keep back who sets or deletes it.
+   * Requires that the counter still exists. Checks its revision only if the client asked for that,
+   * because a stream of additions would otherwise starve the write.
    */
   private static Guard asDemanded(Place place, Precondition precondition) {
     return precondition instanceof Precondition.Modified modified

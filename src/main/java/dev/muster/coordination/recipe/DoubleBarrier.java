@@ -15,20 +15,20 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * A double barrier as one state has it. Each member is an ephemeral node. That it opened is written
- * at the barrier's own node: up to which of the members it did, in the order in which they came.
- * They are its <em>round</em>, which is open as long as one of them is there; whoever came later
- * waits for the next one. So a death needs nobody who notices it: the node is gone, and with the
- * last of them the round.
+ * A snapshot of a double barrier. Each member is an ephemeral node.
+ *
+ * <p>The barrier's own node records the creation revision of the last member that was admitted. The
+ * members up to that one form the open <em>round</em>, and later members wait for the next. A round
+ * ends when its last member's node is deleted, so session expiry needs no extra handling.
  */
 public final class DoubleBarrier {
   private static final String MEMBER = "member-";
   private static final String NEEDED = "members";
 
-  /** The revision that the last member of the round entered by; see {@link #ALL}. */
+  /** The attribute that holds the creation revision of the round's last member, or {@link #ALL}. */
   private static final String OPEN_TO = "open-to";
 
-  /** Open to all who were there when it opened, the one among them that opened it. */
+  /** Admits every member up to and including the revision that set the attribute. */
   private static final String ALL = "all";
 
   private static final Comparator<Member> BY_AGE = Comparator.comparingLong(Member::revision);
@@ -60,11 +60,7 @@ public final class DoubleBarrier {
     return text.equals(ALL) ? node.stat().modifiedRevision() : Long.parseLong(text);
   }
 
-  /**
-   * Somebody who has entered.
-   *
-   * @param revision by which it did
-   */
+  /** A member, with the revision at which it entered. */
   public record Member(long session, long revision, long enteredMillis) {
     static Member of(Node node) {
       return new Member(
@@ -72,45 +68,36 @@ public final class DoubleBarrier {
     }
   }
 
-  /**
-   * A double barrier in a state; one that nobody uses has no members.
-   *
-   * @throws dev.muster.error.MusterException if the namespace does not exist
-   */
+  /** Reads a double barrier, or fails if the namespace does not exist. */
   public static DoubleBarrier of(State state, Place place) {
     return of(place.find(state));
   }
 
-  /**
-   * As {@link #of(State, Place)}.
-   *
-   * @param node the place's; absent if nobody uses it
-   */
+  /** Reads a double barrier from its node, which is null if the barrier is unused. */
   public static DoubleBarrier of(@Nullable Node node) {
     return new DoubleBarrier(node);
   }
 
-  /** Whether it is open, to those who are inside. */
   public boolean isOpen() {
     return !inside.isEmpty();
   }
 
-  /** The revision that opened it; 0 if it is not open. */
+  /** Returns the revision that opened the current round, or 0 if none is open. */
   public long round() {
     return node == null || inside.isEmpty() ? 0 : node.stat().modifiedRevision();
   }
 
-  /** Those of the open round who have not left, in the order in which they came. */
+  /** Returns the remaining members of the open round, in order of arrival. */
   public List<Member> inside() {
     return inside;
   }
 
-  /** Those who wait that it opens for them, in the order in which they came. */
+  /** Returns the members that wait for the next round, in order of arrival. */
   public List<Member> waiting() {
     return waiting;
   }
 
-  /** How many a round has, as all say who are there; 0 if nobody is. */
+  /** Returns the size of a round, on which all members agree, or 0 if there are no members. */
   public int needed() {
     return needed;
   }
@@ -119,7 +106,7 @@ public final class DoubleBarrier {
     return inside.size() + waiting.size();
   }
 
-  /** How many of a round have not left. */
+  /** Returns the number of members that have not left the round. */
   public int remaining(long round) {
     return round() == round ? inside.size() : 0;
   }
@@ -132,12 +119,13 @@ public final class DoubleBarrier {
     return waiting.stream().anyMatch(member -> member.session() == session);
   }
 
-  /** Whether a round can begin with those who wait: the one before has ended by a death. */
+  /**
+   * Returns whether enough members wait and no round is open, which happens after a session
+   * expires.
+   */
   public boolean canOpen() {
     return !isOpen() && needed > 0 && waiting.size() >= needed;
   }
-
-  // ---- changes
 
   public static Path member(Place place, long session) {
     return place.path().child(MEMBER + SessionId.format(session));
@@ -147,13 +135,16 @@ public final class DoubleBarrier {
     return TreePMap.singleton(NEEDED, Integer.toString(needed));
   }
 
-  /** Opens it to those who have waited longest. */
+  /** Returns the change that opens a round for the members that have waited longest. */
   Change open(Place place) {
     long last = waiting.get(needed - 1).revision();
     return new Change.SetAttributes(place.path(), TreePMap.singleton(OPEN_TO, Long.toString(last)));
   }
 
-  /** Opens it to all, with one who comes in the same revision. */
+  /**
+   * Returns the change that opens a round for all members, including one created in the same
+   * transaction.
+   */
   static Change openToAll(Place place) {
     return new Change.SetAttributes(place.path(), TreePMap.singleton(OPEN_TO, ALL));
   }

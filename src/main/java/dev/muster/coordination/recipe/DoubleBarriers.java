@@ -9,7 +9,6 @@ import dev.muster.store.core.Bytes;
 import dev.muster.store.core.Change;
 import dev.muster.store.core.Life;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.Step;
 import dev.muster.store.replicated.Steps;
 import dev.muster.store.session.SessionId;
@@ -19,10 +18,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Double barriers: so many begin together, and end together. Who comes while a round is open waits
- * for the next one. Whose session it is was looked at before. Methods return at once, from any
- * thread; futures end as {@link ReplicatedStore}'s do, and with {@link MusterException} or {@link
- * dev.muster.error.MusterException} where the answer is no.
+ * Double barriers, which make a fixed number of members start and finish a round together. The
+ * caller must have verified the session's secret. Thread-safe and non-blocking. Futures fail with
+ * {@link MusterException} if a write is rejected.
  */
 public final class DoubleBarriers {
   public static final String COLLECTION = "double-barriers";
@@ -33,40 +31,32 @@ public final class DoubleBarriers {
     this.steps = steps;
   }
 
-  /**
-   * Where a double barrier is.
-   *
-   * @throws MusterException if the name is none
-   */
+  /** Returns a double barrier's key, or fails if the name is invalid. */
   public static Place place(String namespace, String name) {
     return new Place(namespace, COLLECTION, CoordinationLimits.checkName("double barrier", name));
   }
 
   /**
-   * How it stands with a member.
+   * A member's view of the barrier.
    *
-   * @param open whether it is open to this member
-   * @param members how many are inside with it, or wait with it
-   * @param round the revision that opened it to this member; 0 if it is not open
-   * @param revision that has it so
+   * @param open whether the member is in the open round
+   * @param members the number of members in that round or, if this member waits, the number waiting
+   * @param round the revision that opened the member's round, or 0
    */
   public record Standing(boolean open, int members, int needed, long round, long revision) {}
 
   /**
-   * That a member has left.
+   * The result of leaving.
    *
-   * @param round that it was in; 0 if it was not open to it
-   * @param remaining how many of that round have not left
-   * @param revision that has it so
+   * @param round the member's round, or 0 if it was still waiting
+   * @param remaining the number of members that have not left that round
    */
   public record Left(long round, int remaining, long revision) {}
 
-  // ---- entering
-
   /**
-   * Enters. Asking again changes nothing, and tells how it stands.
+   * Enters the barrier and returns the member's status. Idempotent.
    *
-   * @param needed how many a round has, this member included
+   * @param needed the size of a round, including this member
    */
   public CompletableFuture<Standing> enter(Place place, long session, long needed) {
     if (needed < 1 || needed > CoordinationLimits.BARRIER_MEMBERS_MAX) {
@@ -117,7 +107,7 @@ public final class DoubleBarriers {
             new Life.Ephemeral(session),
             false));
     if (barrier.canOpen()) {
-      changes.add(barrier.open(place)); // to others, who waited before
+      changes.add(barrier.open(place)); // The round is for earlier waiters only.
     } else if (completes) {
       changes.add(DoubleBarrier.openToAll(place));
     }
@@ -152,8 +142,8 @@ public final class DoubleBarriers {
   }
 
   /**
-   * Opens it to those who have waited longest, if the round before has ended by a death and enough
-   * of them wait. Whoever waits for it and sees that calls this.
+   * Opens a round if the last one ended by session expiry and enough members wait. Any waiting
+   * request that notices this calls the method.
    */
   public CompletableFuture<Boolean> open(Place place) {
     return steps.run(
@@ -166,12 +156,7 @@ public final class DoubleBarriers {
         });
   }
 
-  /**
-   * How it stands with a member in a state.
-   *
-   * @throws MusterException if it is none
-   * @throws dev.muster.error.MusterException if its session has ended
-   */
+  /** Returns a member's status, or fails if the session has ended or is not a member. */
   public static Standing standing(State state, Place place, long session) {
     DoubleBarrier barrier = DoubleBarrier.of(state, place);
     Primitives.demandSession(state, session);
@@ -191,12 +176,10 @@ public final class DoubleBarriers {
             + "'. It may have already left.");
   }
 
-  // ---- leaving
-
   /**
-   * Leaves. One who has left already is told how many of a round are still in.
+   * Leaves the barrier. If the member has already left, only reports how many remain.
    *
-   * @param round that it was in; 0 for the one that is open
+   * @param round the round to report on in that case, or 0 for the open round
    */
   public CompletableFuture<Left> leave(Place place, long session, long round) {
     return steps.run(

@@ -13,7 +13,6 @@ import dev.muster.store.core.Node;
 import dev.muster.store.core.Path;
 import dev.muster.store.core.Reply;
 import dev.muster.store.core.State;
-import dev.muster.store.replicated.ReplicatedStore;
 import dev.muster.store.replicated.Step;
 import dev.muster.store.replicated.Steps;
 import dev.muster.store.session.SessionId;
@@ -24,10 +23,9 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * Groups whose members are there as long as their sessions: who works together now, and what each
- * says of itself. Whose session it is was looked at before. Methods return at once, from any
- * thread; futures end as {@link ReplicatedStore}'s do, and with {@link MusterException} or {@link
- * dev.muster.error.MusterException} where the answer is no.
+ * Groups, whose members publish data and last as long as their sessions. The caller must have
+ * verified the session's secret. Thread-safe and non-blocking. Futures fail with {@link
+ * MusterException} if a write is rejected.
  */
 public final class Groups {
   public static final String COLLECTION = "groups";
@@ -38,30 +36,17 @@ public final class Groups {
     this.steps = steps;
   }
 
-  /**
-   * Where a group is.
-   *
-   * @throws MusterException if the name is none
-   */
+  /** Returns a group's key, or fails if the name is invalid. */
   public static Place place(String namespace, String name) {
     return new Place(namespace, COLLECTION, CoordinationLimits.checkName("group", name));
   }
 
-  /**
-   * Where a member is.
-   *
-   * @throws MusterException if the id is none
-   */
+  /** Returns a member's path, or fails if the id is invalid. */
   public static Path member(Place place, String id) {
     return place.path().child(CoordinationLimits.checkName("member", id));
   }
 
-  /**
-   * A member, read from its node.
-   *
-   * @param data JSON
-   * @param modifiedRevision that set its data
-   */
+  /** A member. Its data is JSON. */
   public record Member(
       String id,
       long session,
@@ -80,20 +65,10 @@ public final class Groups {
     }
   }
 
-  /**
-   * That a member is in the group.
-   *
-   * @param created whether it was not before
-   * @param modifiedRevision that set its data
-   * @param revision that has it so
-   */
+  /** The result of joining. {@code modifiedRevision} is the revision that last set the data. */
   public record Joined(boolean created, long modifiedRevision, long revision) {}
 
-  /**
-   * A member in a state; absent if there is none of this id.
-   *
-   * @throws MusterException if the namespace does not exist, or the id is none
-   */
+  /** Returns a member, or null. Fails if the namespace does not exist or the id is invalid. */
   public static @Nullable Member find(State state, Place place, String id) {
     CoordinationLimits.checkName("member", id);
     Node group = place.find(state);
@@ -101,17 +76,15 @@ public final class Groups {
     return node == null ? null : Member.of(id, node);
   }
 
-  /** How a member that is not there is told. */
   public static MusterException unknown(Place place, String id) {
     return new MusterException(
         ErrorCode.UNKNOWN_MEMBER, "Group '" + place.name() + "' has no member '" + id + "'.");
   }
 
   /**
-   * Joins, or says something else of a member. The same again changes nothing.
+   * Adds a member or replaces its data. Idempotent.
    *
-   * @param data JSON
-   * @throws dev.muster.store.core.LimitExceededException if it is too large
+   * @throws dev.muster.store.core.LimitExceededException if the data is too large
    */
   public CompletableFuture<Joined> join(Place place, String id, long session, Bytes data) {
     Path path = member(place, id);
@@ -175,11 +148,7 @@ public final class Groups {
     }
   }
 
-  /**
-   * Leaves. Fails with {@link ErrorCode#UNKNOWN_MEMBER} if there is no such member.
-   *
-   * @return the revision that has it so
-   */
+  /** Removes a member and returns the revision. Fails if the session does not own such a member. */
   public CompletableFuture<Long> leave(Place place, String id, long session) {
     Path path = member(place, id);
     return steps.run(

@@ -19,8 +19,8 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * A queue as one state has it: its items, in their order, and who holds which. An item is a
- * persistent node, that a session holds it an ephemeral one.
+ * A snapshot of a queue. Each item is a persistent node, and each consumer's claim on an item is an
+ * ephemeral node.
  */
 public final class ItemQueue {
   private static final String ITEM = "item-";
@@ -40,8 +40,8 @@ public final class ItemQueue {
   /**
    * An item.
    *
-   * @param key its place in the queue: keys are ordered as items are
-   * @param id the revision that created it
+   * @param key sorts the items in queue order
+   * @param id the revision that created the item
    */
   public record Item(String key, long id, String contentType, Bytes content, long addedMillis) {
     static Item of(String name, Node node) {
@@ -55,10 +55,7 @@ public final class ItemQueue {
   }
 
   /**
-   * That a session holds an item.
-   *
-   * @param key the item's
-   * @param token the revision that gave it
+   * A session's claim on the item with this key. The token is the revision that created the claim.
    */
   public record Claim(long session, String key, long token, long sinceMillis) {
     static Claim of(Node node) {
@@ -70,20 +67,12 @@ public final class ItemQueue {
     }
   }
 
-  /**
-   * A queue in a state; one that nobody uses is empty.
-   *
-   * @throws dev.muster.error.MusterException if the namespace does not exist
-   */
+  /** Reads a queue, or fails if the namespace does not exist. */
   public static ItemQueue of(State state, Place place) {
     return of(place.find(state));
   }
 
-  /**
-   * As {@link #of(State, Place)}.
-   *
-   * @param node the place's; absent if nobody uses it
-   */
+  /** Reads a queue from its node, which is null if the queue is unused. */
   public static ItemQueue of(@Nullable Node node) {
     return new ItemQueue(node);
   }
@@ -92,26 +81,22 @@ public final class ItemQueue {
     return items.size();
   }
 
-  /** How many of the items somebody has: nobody has two. */
+  /** Returns the number of claimed items. A session holds at most one. */
   public int held() {
     return claims.size();
   }
 
-  /**
-   * Items after a key, in their order.
-   *
-   * @param after {@code ""} for all
-   */
+  /** Returns the items after a key in queue order, or all items for an empty key. */
   public Collection<Map.Entry<String, Node>> itemsAfter(String after) {
     return items.tailMap(ITEM + after + '\0').entrySet();
   }
 
-  /** Reads one of {@link #itemsAfter}. */
+  /** Decodes an entry of {@link #itemsAfter}. */
   public static Item item(Map.Entry<String, Node> entry) {
     return Item.of(entry.getKey(), entry.getValue());
   }
 
-  /** Who holds what, by the keys of the items. */
+  /** Returns the claims by item key. */
   public Map<String, Claim> claims() {
     Map<String, Claim> byKey = new HashMap<>();
     for (Node claim : claims.values()) {
@@ -121,7 +106,6 @@ public final class ItemQueue {
     return byKey;
   }
 
-  /** What a session holds; absent if it holds nothing. */
   @Nullable Claim claim(long session) {
     Node claim = claims.get(CONSUMER + SessionId.format(session));
     return claim == null ? null : Claim.of(claim);
@@ -135,7 +119,7 @@ public final class ItemQueue {
     return Item.of(ITEM + key, node);
   }
 
-  /** The oldest item that nobody holds; absent if there is none. */
+  /** Returns the oldest unclaimed item, or null. */
   @Nullable Item firstFree() {
     if (length() == held()) {
       return null;
@@ -150,11 +134,9 @@ public final class ItemQueue {
     return null;
   }
 
-  // ---- where things are
-
   /**
-   * The key of an item that is added to what a state has. Whatever was added before, was added by
-   * an older state, and can be seen in this one: so keys grow.
+   * Returns the key for a new item. Keys increase, because each earlier item took its key from an
+   * older state.
    */
   static String key(State state) {
     return HEX.toHexDigits(state.revision());

@@ -21,11 +21,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Small queues: items are taken in the order in which they came, each by one session at a time,
- * until one acknowledges it. What a dead session had is free again, at its old place. Whose session
- * it is was looked at before. Methods return at once, from any thread; futures end as {@link
- * ReplicatedStore}'s do, and with {@link MusterException} or {@link
- * dev.muster.error.MusterException} where the answer is no.
+ * Small FIFO work queues. One session at a time holds an item, until it acknowledges or requeues
+ * it. If the session ends, the item becomes available at its original position.
+ *
+ * <p>The caller must have verified the session's secret. Thread-safe and non-blocking. Futures fail
+ * with {@link MusterException} if a write is rejected.
  */
 public final class Queues {
   public static final String COLLECTION = "queues";
@@ -36,32 +36,23 @@ public final class Queues {
     this.steps = steps;
   }
 
-  /** The same, submitting by way of another ledger. */
+  /** Returns a copy that writes through another store, such as a fenced one. */
   public Queues over(ReplicatedStore store) {
     return new Queues(steps.over(store));
   }
 
-  /**
-   * Where a queue is.
-   *
-   * @throws MusterException if the name is none
-   */
+  /** Returns a queue's key, or fails if the name is invalid. */
   public static Place place(String namespace, String name) {
     return new Place(namespace, COLLECTION, CoordinationLimits.checkName("queue", name));
   }
 
-  /**
-   * An item that a session holds.
-   *
-   * @param revision that has it so
-   */
+  /** A claimed item, with the token that acknowledges it. */
   public record Taken(ItemQueue.Item item, long token, long revision) {}
 
   /**
-   * Adds an item behind all others.
+   * Appends an item and returns its id, which is the revision that created it.
    *
-   * @return the item's id: the revision that created it
-   * @throws dev.muster.store.core.LimitExceededException if it is too large
+   * @throws dev.muster.store.core.LimitExceededException if the content is too large
    */
   public CompletableFuture<Long> add(Place place, Bytes content, String contentType) {
     Limits.atMost("queue.item", content.length(), CoordinationLimits.QUEUE_ITEM_BYTES_MAX, "bytes");
@@ -86,8 +77,8 @@ public final class Queues {
   }
 
   /**
-   * Gives a session the oldest item that nobody has; or the one that it has already, so that a lost
-   * answer loses nothing. Fails with {@link ErrorCode#QUEUE_EMPTY} if there is none.
+   * Claims the oldest free item, or fails with {@link ErrorCode#QUEUE_EMPTY}. A session that
+   * already holds an item gets it again, so a lost response is safe to retry.
    */
   public CompletableFuture<Taken> take(Place place, long session) {
     return steps.run(
@@ -122,23 +113,24 @@ public final class Queues {
         });
   }
 
-  /** Whether a session that asks now is likely to get an item; costs next to nothing. */
+  /**
+   * Returns whether {@link #take} would succeed in this state. Cheap enough to call on every
+   * change.
+   */
   public static boolean mayTake(State state, Place place, long session) {
     ItemQueue queue = ItemQueue.of(state, place);
     return queue.length() > queue.held() || queue.claim(session) != null;
   }
 
   /**
-   * Removes the item that a session holds: it is done.
-   *
-   * @param token that it was given with; another one is refused with {@link ErrorCode#STALE_TOKEN}
-   * @return the revision that has it so
+   * Removes the item that the session holds, and returns the revision. Fails with {@link
+   * ErrorCode#STALE_TOKEN} if the token is not that of the session's claim.
    */
   public CompletableFuture<Long> acknowledge(Place place, long session, long token) {
     return end(place, session, token, false);
   }
 
-  /** Puts the item that a session holds back to its place. As {@link #acknowledge} otherwise. */
+  /** Like {@link #acknowledge}, but returns the item to its original position. */
   public CompletableFuture<Long> requeue(Place place, long session, long token) {
     return end(place, session, token, true);
   }

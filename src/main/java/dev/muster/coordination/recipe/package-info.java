@@ -1,6 +1,6 @@
 /**
- * What is coordinated without a lock: counters, queues, groups, barriers. Each is a {@link
- * dev.muster.coordination.Place}, decided about as a whole.
+ * The coordination primitives that do not grant permits: counters, queues, groups and double
+ * barriers.
  */
 @NullMarked
 package dev.muster.coordination.recipe;

@@ -15,24 +15,25 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Whom a session waits for: those who hold what it wants, those who are ahead of it, and whomever
- * these wait for in turn.
+ * The sessions that one session transitively waits for: the holders of what it requested, the
+ * waiters ahead of it, and the sessions that those wait for. Used to avoid deadlocks that queue
+ * order alone would cause.
  *
- * <p>How far that is followed has a bound. Whoever is beyond it counts as not waited for: then the
- * order of arrival holds, as it does for strangers.
+ * <p>The search is bounded. A session beyond the bound counts as unrelated, so plain queue order
+ * applies to it.
  */
 final class Blockers {
   static final int PLACES_MAX = 32;
   private static final int SESSIONS_MAX = 1_000;
 
-  /** The character that follows the slash ends what is under a path. */
+  /** The exclusive upper bound of all coordination paths. '0' is the character after '/'. */
   private static final Path BEHIND_ALL = Path.of(Place.ALL + "0");
 
   private final State state;
   private final Function<SyncKey, Look> looks;
   private final Set<Long> holders = new HashSet<>();
 
-  /** What was looked at, each with the revision up to which its queue was. */
+  /** The visited synchronizers, each with the revision up to which its queue was searched. */
   private final Map<SyncKey, Long> places = new TreeMap<>();
 
   private final Set<Long> known = new HashSet<>();
@@ -44,9 +45,9 @@ final class Blockers {
   }
 
   /**
-   * Finds those of a session.
+   * Builds the graph that starts at a session.
    *
-   * @param looks how a synchronizer is
+   * @param looks returns a synchronizer's current state
    */
   static Blockers of(long session, State state, Function<SyncKey, Look> looks) {
     Blockers blockers = new Blockers(state, looks);
@@ -57,12 +58,11 @@ final class Blockers {
     return blockers;
   }
 
-  /** Whether a session holds something that is waited for. */
+  /** Returns whether the session holds permits that a session in the graph waits for. */
   boolean holds(long session) {
     return holders.contains(session);
   }
 
-  /** All that was looked at to find them. */
   Set<SyncKey> places() {
     return places.keySet();
   }
@@ -86,7 +86,10 @@ final class Blockers {
     }
   }
 
-  /** Follows a part of a queue: each in it waits for those ahead, and for holders in its way. */
+  /**
+   * Visits a range of a queue. Each waiter waits for those ahead of it and, if too few permits are
+   * free, for the holders.
+   */
   private void follow(Look look, long afterRevision, long upToRevision) {
     List<Contender> part =
         look.waiters().stream()
@@ -101,9 +104,9 @@ final class Blockers {
     part.forEach(each -> add(each.session()));
   }
 
-  // ---- what a session has to do with
-
-  /** What a session holds, or waits for. */
+  /**
+   * Returns the synchronizers of which the session is a holder or a waiter, as the part selects.
+   */
   static List<SyncKey> contended(State state, long session, SyncKey.Part as) {
     List<SyncKey> found = new ArrayList<>();
     Session owner = state.sessions().get(session);
@@ -119,10 +122,11 @@ final class Blockers {
   }
 
   /**
-   * Where somebody may be next, now that a session holds more than before, or waits for more:
-   * whoever is ahead there may have come to wait for who is behind. Nothing, mostly.
+   * Returns the synchronizers where a waiter may have become eligible because this session now
+   * holds or waits for more. That is possible only if the session links two synchronizers, so the
+   * result is usually empty.
    */
-  static Set<SyncKey> places(State state, long session) {
+  static Set<SyncKey> affectedKeys(State state, long session) {
     int waits = contended(state, session, SyncKey.Part.WAITER).size();
     boolean isInBetween =
         waits > 1 || (waits > 0 && !contended(state, session, SyncKey.Part.HOLDER).isEmpty());

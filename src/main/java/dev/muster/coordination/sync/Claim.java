@@ -8,28 +8,23 @@ import dev.muster.store.core.Limits;
 import dev.muster.store.core.PlainText;
 
 /**
- * What a session wants of a synchronizer.
+ * A session's request for permits of a synchronizer.
  *
- * @param permits how many, from 1 on; of a lock {@link #SHARED} or {@link #ALL}
- * @param note what for, for people
- * @param data what all shall see of it once it holds them; of elections. Empty for nothing, or for
- *     what was said before
- * @param request that asks, by a number of its own: what has not been told by its end is not wanted
- *     any more; {@link #NO_REQUEST} if it is, whatever becomes of who asked
+ * @param permits at least 1; for a lock, {@link #SHARED} or {@link #ALL}
+ * @param note a human-readable purpose
+ * @param data the value that an elected leader proclaims; empty keeps the previous value
+ * @param request the id of the API request, whose timeout or disconnection cancels the claim;
+ *     {@link #NO_REQUEST} if the claim outlives the request
  */
 public record Claim(int permits, String note, Bytes data, long request) {
   public static final long NO_REQUEST = 0;
 
-  /** What a reader takes of a lock. */
+  /** The permits of a read lock. */
   public static final int SHARED = 1;
 
-  /** What a writer takes of a lock. */
+  /** The permits of a write lock. */
   public static final int ALL = Integer.MAX_VALUE;
 
-  /**
-   * @throws MusterException if the permits are fewer than one, or the note is not plain
-   * @throws dev.muster.store.core.LimitExceededException if the note or the data are too long
-   */
   public Claim {
     if (permits < 1) {
       throw new MusterException(
@@ -53,12 +48,11 @@ public record Claim(int permits, String note, Bytes data, long request) {
     this(permits, note, data, NO_REQUEST);
   }
 
-  /** For so many permits, without more to say. */
   public static Claim of(int permits) {
     return new Claim(permits, "", Bytes.EMPTY);
   }
 
-  /** The same, for as long as somebody waits for the answer. */
+  /** Returns a copy that belongs to another request. */
   public Claim by(long newRequest) {
     return new Claim(permits, note, data, newRequest);
   }

@@ -29,12 +29,13 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Acquires and releases. Whose session it is was looked at before. Methods return at once, from any
- * thread; futures end as {@link dev.muster.store.replicated.Ledger}'s do, and with {@link
- * MusterException} or {@link MusterException} where the answer is no.
+ * Acquires and releases the permits of locks, elections and semaphores. The caller must have
+ * verified the session's secret. Thread-safe and non-blocking. Futures fail with {@link
+ * MusterException} if a write is rejected.
  *
- * <p>Every change grants what it makes free in the same revision. Only where a holder dies is
- * nobody there to do so: {@link Successions} does, on the leader.
+ * <p>A write that frees permits grants them to the next waiter in the same revision. When a
+ * holder's session expires there is no such write, so {@link Successions} makes the grant on the
+ * leader.
  */
 public final class Claims {
   private static final Logger LOG = Logger.getLogger(Claims.class);
@@ -45,13 +46,11 @@ public final class Claims {
     this.steps = steps;
   }
 
-  // ---- acquiring
-
   /**
-   * Claims one synchronizer, or several locks of a namespace: all or none. Asking again changes
-   * nothing: a session that holds all of it is told so, one that waits keeps its place.
+   * Claims one synchronizer, or several locks of a namespace atomically. Idempotent: a holder gets
+   * its tokens again, and a waiter keeps its position.
    *
-   * @param wait whether to wait in the queue if it cannot be had at once; else that is refused,
+   * @param wait whether to join the queue if the permits are not free, instead of failing with
    *     {@link ErrorCode#NOT_ACQUIRED}
    */
   public CompletableFuture<Standing> claim(
@@ -70,7 +69,7 @@ public final class Claims {
       Synchronizer sync = plan.see(each.getKey());
       Contender holder = sync.holder(session);
       Contender waiter = sync.waiter(session);
-      if (holder != null) { // perhaps of more than there is, since a semaphore was made smaller
+      if (holder != null) { // The holder may exceed the capacity if the semaphore has shrunk.
         Refusals.demandCovered(each.getKey(), holder, each.getValue());
         held++;
         continue;
@@ -89,7 +88,9 @@ public final class Claims {
       if (wait) {
         claims.forEach((key, claim) -> plan.passOn(key, session, claim.request()));
       }
-      if (plan.isEmpty()) { // else who is next is granted it after that, as it is by then
+      if (plan
+          .isEmpty()) { // Otherwise the grant follows in a separate write, which sees these
+                        // changes.
         plan.settleAll();
       }
       return tellOrSubmit(state, plan, now -> standing(now, claims.keySet(), session));
@@ -131,7 +132,7 @@ public final class Claims {
     return Standing.held(tokens, done.revision());
   }
 
-  /** How a session's claim stands in a state. */
+  /** Returns the status of a session's claim, or fails if it neither holds nor waits for a key. */
   public static Standing standing(State state, Collection<SyncKey> keys, long session) {
     Primitives.demandSession(state, session);
     Map<SyncKey, Long> tokens = new HashMap<>();
@@ -157,20 +158,20 @@ public final class Claims {
         : Standing.waiting(position, state.revision());
   }
 
-  /** Whether a session holds all of it, and no request but this one may still give it back. */
+  /**
+   * Returns whether the session holds all keys, and no other request can still cancel its claim.
+   */
   public static boolean isKept(State state, Collection<SyncKey> keys, long session, long request) {
     return keys.stream()
         .map(key -> Synchronizer.of(state, key).holder(session))
         .allMatch(holder -> holder != null && !holder.isOfAnother(request));
   }
 
-  // ---- releasing
-
   /**
-   * Gives back what a session holds, or has it wait no longer. What it neither holds nor waits for
-   * does not keep it from giving back the rest; it is refused if that is all.
+   * Releases the keys that the session holds, and leaves the queues of those that it waits for.
+   * Fails only if neither applies to any key.
    *
-   * @param token of what shall be released; absent for whatever the session holds
+   * @param token releases only what was granted with this fencing token; null for everything
    */
   public CompletableFuture<Released> release(
       Collection<SyncKey> keys, long session, @Nullable Long token) {
@@ -178,9 +179,9 @@ public final class Claims {
   }
 
   /**
-   * As {@link #release(Collection, long, Long)}, for an operator.
+   * Like {@link #release(Collection, long, Long)}, for a forced release.
    *
-   * @param record what else is written, in the same revision, so that it is known who did it
+   * @param record returns the changes that write the audit event in the same transaction
    */
   public CompletableFuture<Released> release(
       Collection<SyncKey> keys,
@@ -219,10 +220,9 @@ public final class Claims {
   }
 
   /**
-   * Has a session wait no longer on behalf of a request whose time is up.
-   *
-   * @return how its claim stands: it may have been granted just before, or wait on behalf of a
-   *     later request. Fails with {@link ErrorCode#NOT_ACQUIRED} once it waits no longer
+   * Removes the session from the queues after a request has timed out, and then fails with {@link
+   * ErrorCode#NOT_ACQUIRED}. Returns the status instead if the claim was just granted, or if a
+   * later request has taken it over.
    */
   public CompletableFuture<Standing> withdraw(
       Collection<SyncKey> keys, long session, long request) {
@@ -271,8 +271,8 @@ public final class Claims {
   }
 
   /**
-   * Ends what a session holds, or waits for, on behalf of a request whose client has gone before it
-   * was told: nobody would know that it holds it.
+   * Cancels the claim of a request whose client has disconnected, because the client would never
+   * learn that it holds the permits. Returns whether there was such a claim.
    */
   public CompletableFuture<Boolean> abandon(Collection<SyncKey> keys, long session, long request) {
     return stepWithHandover(
@@ -298,13 +298,10 @@ public final class Claims {
         });
   }
 
-  // ---- telling
-
   /**
-   * Sets what all see of the leader of an election.
+   * Replaces the value that an election's leader proclaims, and returns the revision.
    *
-   * @param token that the leader got; absent if the session is enough
-   * @return the revision that has it so
+   * @param token the leader's term, or null to check only the session
    */
   public CompletableFuture<Long> proclaim(
       SyncKey key, long session, @Nullable Long token, Claim claim) {
@@ -332,9 +329,6 @@ public final class Claims {
         });
   }
 
-  // ---- settings
-
-  /** Sets what operators can set of a synchronizer. */
   public CompletableFuture<Long> configure(SyncKey key, SyncSettings settings) {
     return step(
         List.of(key),
@@ -350,7 +344,7 @@ public final class Claims {
         });
   }
 
-  /** Forgets all that is known of a synchronizer that nobody uses. */
+  /** Deletes a synchronizer with its settings. Fails if it is in use. */
   public CompletableFuture<Long> delete(SyncKey key) {
     return step(
         List.of(key),
@@ -371,8 +365,6 @@ public final class Claims {
           return submit(plan, Reply.Done::revision);
         });
   }
-
-  // ---- how
 
   private <T> CompletableFuture<T> step(Collection<SyncKey> keys, Function<State, Step<T>> decide) {
     return steps.run(keys.iterator().next().path(), decide);
@@ -402,21 +394,21 @@ public final class Claims {
             });
   }
 
-  /** Tells how it is, once what is planned is so. */
+  /** Submits the plan unless it is empty, and computes the result from the resulting state. */
   private <T> Step<T> tellOrSubmit(State state, Plan plan, Function<State, T> answer) {
     return plan.isEmpty()
         ? new Step.Tell<>(answer.apply(state))
         : submit(plan, done -> answer.apply(steps.store().local()));
   }
 
-  /** Submits a plan; what can be granted after it is granted next. */
+  /** Submits a plan, and then starts the further grants that it has made possible. */
   private <T> Step<T> submit(Plan plan, Function<Reply.Done, T> answer) {
     return new Step.Submit<>(
         plan.command(),
         done -> {
           Set<SyncKey> places = new TreeSet<>(plan.seen());
           State now = steps.store().local();
-          plan.moved().forEach(session -> places.addAll(Blockers.places(now, session)));
+          plan.moved().forEach(session -> places.addAll(Blockers.affectedKeys(now, session)));
           places.forEach(this::settle);
           return answer.apply(done);
         });
@@ -440,13 +432,13 @@ public final class Claims {
                 })
             .whenComplete(
                 (granted, failure) -> {
-                  if (failure != null) { // the leader looks after it
+                  if (failure != null) { // The leader's handover task retries.
                     LOG.debugf(failure, "Failed to grant %s to the next waiters", key);
                   }
                 });
   }
 
-  /** Whether somebody waits who can be granted what it waits for. */
+  /** Returns whether a waiter can be granted its permits, or has to be removed from the queue. */
   static boolean canSettle(State state, SyncKey key) {
     return state.tree().find(key.path()) != null && new Plan(state).settle(key);
   }

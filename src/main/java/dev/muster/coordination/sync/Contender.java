@@ -13,13 +13,12 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * A session that holds permits, or waits for them.
+ * A session that holds permits or waits for them.
  *
- * @param together the locks that it wants all or none of, with the permits of each; empty for one
- *     that wants just this
- * @param request on whose behalf it does; see {@link Claim#request}
- * @param revision since which it does: of a holder, its fencing token
- * @param sinceMillis since when it does, for people
+ * @param together the permits by lock name if several locks are claimed atomically, otherwise empty
+ * @param request see {@link Claim#request}
+ * @param revision the revision that created the node, which is a holder's fencing token
+ * @param sinceMillis the time of that revision, for display only
  */
 public record Contender(
     long session,
@@ -39,7 +38,7 @@ public record Contender(
     together = Collections.unmodifiableSortedMap(new TreeMap<>(together));
   }
 
-  /** As a child of a synchronizer's node says. */
+  /** Decodes a holder or waiter node, given its name. */
   public static Contender of(String child, Node node) {
     return new Contender(
         session(child),
@@ -52,7 +51,7 @@ public record Contender(
         node.stat().createdMillis());
   }
 
-  /** The session that a child of a synchronizer's node is about. */
+  /** Parses the session id from the name of a synchronizer's child node. */
   static long session(String child) {
     OptionalLong session = SessionId.parse(child.substring(child.indexOf('-') + 1));
     if (session.isEmpty()) {
@@ -69,34 +68,36 @@ public record Contender(
     return !together.isEmpty();
   }
 
-  /** Whether it is not wanted any more when this request ends untold. */
+  /** Returns whether the end of this request cancels the claim. */
   boolean isOf(long ended) {
     return request == ended && request != Claim.NO_REQUEST;
   }
 
-  /** Whether the end of another request may end it. */
+  /** Returns whether the end of a different request would cancel the claim. */
   boolean isOfAnother(long asking) {
     return request != asking && request != Claim.NO_REQUEST;
   }
 
-  /** The same, on behalf of another request. */
   Contender by(long newRequest) {
     return new Contender(session, permits, note, data, together, newRequest, revision, sinceMillis);
   }
 
-  /** As its node holds it, but for the data. */
+  /** Returns the node attributes, which store everything except the data. */
   PSortedMap<String, String> attributes() {
     PSortedMap<String, String> attributes = TreePMap.singleton(PERMITS, Integer.toString(permits));
     if (!note.isEmpty()) {
       attributes = attributes.plus(NOTE, note);
     }
-    if (request != Claim.NO_REQUEST) { // all as long: the next one needs no room in the data budget
+    if (request
+        != Claim
+            .NO_REQUEST) { // The fixed width lets a retry replace the id even if the data budget is
+                           // exhausted.
       attributes = attributes.plus(REQUEST, HexFormat.of().toHexDigits(request));
     }
     return together.isEmpty() ? attributes : attributes.plus(TOGETHER, format(together));
   }
 
-  /** {@code a=1,b=2}: neither a comma nor an equals sign is in a name. */
+  /** Encodes the locks as {@code a=1,b=2}. Names contain neither commas nor equals signs. */
   private static String format(SortedMap<String, Integer> together) {
     return together.entrySet().stream()
         .map(lock -> lock.getKey() + "=" + lock.getValue())

@@ -5,10 +5,11 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * What keeps back the permits of a holder that has died: written with the holder, deleted with its
- * release, and in force for a while where it is found without it.
+ * A persistent node that enforces the lock delay. It is created with the holder and deleted on
+ * release. If it outlives the holder, the session has ended, and the permits stay unavailable until
+ * the leader deletes the marker after the delay.
  *
- * @param revision since which the session held them
+ * @param revision the holder's fencing token
  */
 public record Embargo(long session, int permits, long delayMillis, long revision) {
   private static final String DELAY = "delay-millis";

@@ -6,9 +6,9 @@ import dev.muster.store.core.Guard;
 import dev.muster.store.core.State;
 
 /**
- * What a write demands: that whoever got this token holds the synchronizer still, at the very
- * moment of the write. Tokens are told apart by the log's order, not by clocks: a holder that was
- * paused for however long cannot write past its successor.
+ * A condition on a write: the session that got this fencing token must still hold the synchronizer
+ * at commit. The log orders tokens without clocks, so a holder that was paused cannot overwrite its
+ * successor's work.
  *
  * <p>See M. Kleppmann, "How to do distributed locking" (2016), and Chubby's sequencers (Burrows,
  * OSDI 2006, 2.4).

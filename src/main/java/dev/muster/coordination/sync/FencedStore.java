@@ -17,9 +17,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A ledger whose commands happen only while fences hold. A service that works over it is fenced in
- * all that it writes, attempts after the first among them, and knows nothing of it. A command
- * behind a stale token fails with {@link dev.muster.error.MusterException}.
+ * A store that adds fence guards to every command. It fences all writes of the service that uses
+ * it, including retries. A command with a stale token fails with {@link
+ * dev.muster.error.MusterException}.
  */
 public final class FencedStore implements ReplicatedStore {
   private final ReplicatedStore store;
@@ -31,16 +31,19 @@ public final class FencedStore implements ReplicatedStore {
   }
 
   /**
-   * Puts a command through the log behind the fences.
+   * Proposes a command with the fence guards.
    *
-   * @throws IllegalArgumentException if it is of a kind that takes no guards
+   * @throws IllegalArgumentException if the command cannot have guards
    */
   @Override
   public CompletableFuture<Applied> propose(Command command) {
     List<Guard> guards;
     try {
       guards = fenceGuards(store.local());
-    } catch (RuntimeException stale) { // or just granted, and not known to this node yet
+    } catch (
+        RuntimeException
+            stale) { // The token may have been granted at a revision that this node has not applied
+                     // yet.
       return store.linearizable().thenCompose(fresh -> carryOut(command, fenceGuards(fresh)));
     }
     return carryOut(command, guards);
@@ -70,7 +73,9 @@ public final class FencedStore implements ReplicatedStore {
         "Fencing is not supported for " + command.getClass().getSimpleName());
   }
 
-  /** The reply as if there were no fences; if it was one of them that refused, that is told. */
+  /**
+   * Throws if a fence guard failed. Otherwise adjusts a rejection's index to the original command.
+   */
   private Reply unfenced(Reply reply) {
     if (!(reply instanceof Reply.Refused refused)) {
       return reply;
@@ -91,14 +96,16 @@ public final class FencedStore implements ReplicatedStore {
     return store.local();
   }
 
-  /** Refused as well: what is found to be as wished already is an answer for who holds it. */
+  /**
+   * Also checks the fences, so that a stale holder's write fails even if it would change nothing.
+   */
   @Override
   public CompletableFuture<State> linearizable() {
     return store
         .linearizable()
         .thenApply(
             fresh -> {
-              var unused = fenceGuards(fresh); // throws where one is stale
+              var unused = fenceGuards(fresh); // Throws if a token is stale.
               return fresh;
             });
   }

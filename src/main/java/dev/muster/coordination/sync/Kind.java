@@ -3,13 +3,13 @@ package dev.muster.coordination.sync;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What a synchronizer is for. */
+/** The kinds of synchronizer. */
 public enum Kind {
-  /** All permits to one writer, or one each to readers. */
+  /** A writer takes all permits, and a reader takes one. */
   LOCK(Claim.ALL),
-  /** The one permit to the leader. */
+  /** The leader holds the only permit. */
   ELECTION(1),
-  /** As many as its settings say. */
+  /** The settings define the number of permits. */
   SEMAPHORE(0);
 
   private final int capacity;
@@ -19,22 +19,22 @@ public enum Kind {
     this.capacity = capacity;
   }
 
-  /** How many permits there are; of a semaphore, its settings tell. */
+  /** Returns the fixed number of permits. Not meaningful for a semaphore. */
   int capacity() {
     return capacity;
   }
 
-  /** {@code lock}. */
+  /** Returns the name in the API, such as {@code lock}. */
   public String text() {
     return text;
   }
 
-  /** Where all of this kind are, in paths: {@code locks}. */
+  /** Returns the path segment, such as {@code locks}. */
   public String collection() {
     return text + "s";
   }
 
-  /** The kind of a collection; absent if it is none of these. */
+  /** Returns the kind with this path segment, or null. */
   public static @Nullable Kind of(String collection) {
     for (Kind kind : values()) {
       if (kind.collection().equals(collection)) {

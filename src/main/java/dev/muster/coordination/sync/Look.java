@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A synchronizer as a {@link Plan} leaves it. */
+/** A synchronizer with the changes of a {@link Plan} applied so far. */
 final class Look {
   final Synchronizer before;
 
-  /** Sessions that wait no longer. */
+  /** The sessions that the plan removes from the queue. */
   final Set<Long> left = new HashSet<>();
 
-  /** Sessions that hold it no longer. */
+  /** The sessions whose permits the plan releases. */
   final Set<Long> released = new HashSet<>();
 
   long free;
@@ -31,7 +31,6 @@ final class Look {
     return waiters.isEmpty() ? null : waiters.get(0);
   }
 
-  /** The waiter that a session is; absent if it is none. */
   @Nullable Contender waiter(long session) {
     return left.contains(session) ? null : before.waiter(session);
   }
@@ -40,7 +39,7 @@ final class Look {
     return without(before.waiters(), left);
   }
 
-  /** But for those to whom the plan grants it. */
+  /** Returns the remaining holders, without any that the plan adds. */
   List<Contender> holders() {
     return without(before.holders(), released);
   }
@@ -51,7 +50,7 @@ final class Look {
         : all.stream().filter(each -> !gone.contains(each.session())).toList();
   }
 
-  /** Whether there is room for what a session waits for, whoever is ahead of it. */
+  /** Returns whether the waiter's permits can be granted in this plan, ignoring its position. */
   boolean hasRoomFor(long session) {
     Contender waiter = waiter(session);
     return !granted && waiter != null && waiter.permits() <= free;

@@ -18,16 +18,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A change of synchronizers, planned on one state: whoever leaves, whoever comes, and who gets what
- * they leave. It is guarded by all that was looked at being as it was, so that what was decided
- * here is decided for all: no two nodes can grant the same permits.
+ * Builds one transaction that releases, enqueues and grants permits, based on one state. The
+ * transaction requires that every synchronizer it read is unchanged, so two nodes cannot grant the
+ * same permits.
  *
- * <p>A plan grants each synchronizer's permits once at most. Every grant so has a revision of its
- * own, which is its fencing token: they strictly increase. What could be granted beyond that is for
- * {@link #settle} of a next plan.
+ * <p>A plan makes at most one grant per synchronizer. Each grant therefore has its own revision,
+ * which is its strictly increasing fencing token. Further grants need another plan.
  */
 final class Plan {
-  /** Plans end before they are too large for a transaction; a next one goes on. */
+  /** Keeps the transaction within its size limit. The next plan continues the work. */
   private static final int CHANGES_MAX = 48;
 
   private static final int LOOKS_MAX = 64;
@@ -46,22 +45,22 @@ final class Plan {
     return looks.computeIfAbsent(key, absent -> new Look(Synchronizer.of(state, key)));
   }
 
-  /** A synchronizer as it is before the plan; that it stays so until then is a guard. */
+  /** Returns a synchronizer as it was before the plan, and adds it to the plan's guards. */
   Synchronizer see(SyncKey key) {
     return look(key).before;
   }
 
-  /** How many wait for it, but for those whom the plan has leave. */
+  /** Returns the number of waiters, without those that the plan removes. */
   int waiters(SyncKey key) {
     return see(key).waitersCount() - look(key).left.size();
   }
 
-  /** All that was looked at. */
+  /** Returns the keys of all synchronizers that the plan has read. */
   SortedSet<SyncKey> seen() {
     return new TreeSet<>(looks.keySet());
   }
 
-  /** The sessions that hold more after it, or wait for more. */
+  /** Returns the sessions that the plan makes holders or waiters. */
   Set<Long> moved() {
     return Set.copyOf(moved);
   }
@@ -80,17 +79,15 @@ final class Plan {
     changes.add(change);
   }
 
-  // ---- those who come
-
-  /** Whether a session that comes now would get so many permits without having to wait. */
+  /** Returns whether a new claim for these permits can be granted without waiting. */
   boolean admits(SyncKey key, long session, int permits) {
     return permits <= look(key).free && isNext(key, session);
   }
 
   /**
-   * Whether nobody stands in the way of a session but holders. Whoever is ahead, and waits for what
-   * the session itself holds, does not: both would wait for ever. If the first one of the queue
-   * does so, all others do who are ahead, for they wait for the first one.
+   * Returns whether no waiter has priority over the session. A waiter that waits for the session's
+   * own permits has none, because the two would deadlock. Checking the head of the queue is enough,
+   * since all other waiters wait for it.
    */
   private boolean isNext(SyncKey key, long session) {
     Contender head = look(key).head();
@@ -119,13 +116,12 @@ final class Plan {
         });
   }
 
-  /** A session gets what it claims, at once. */
+  /** Grants a new claim immediately. */
   void admit(SyncKey key, long session, Claim claim, SortedMap<String, Integer> together) {
     prepare(key);
     grant(key, session, contender(session, claim, together));
   }
 
-  /** A session begins to wait. */
   void enqueue(SyncKey key, long session, Claim claim, SortedMap<String, Integer> together) {
     prepare(key);
     create(key.waiter(session), contender(session, claim, together));
@@ -137,9 +133,7 @@ final class Plan {
         session, claim.permits(), claim.note(), claim.data(), together, claim.request(), 0, 0);
   }
 
-  // ---- those who ask again
-
-  /** A session waits on behalf of this request now, not of the one that asked before. */
+  /** Assigns the session's queue entry to a newer request. */
   void passOn(SyncKey key, long session, long request) {
     Contender waiter = see(key).waiter(session);
     if (waiter != null && waiter.request() != request) {
@@ -147,7 +141,7 @@ final class Plan {
     }
   }
 
-  /** Who waits says something else of itself. Who holds it has told all: it proclaims. */
+  /** Replaces a waiter's data unless the new data is empty. A holder has to proclaim instead. */
   void restate(SyncKey key, long session, Bytes data) {
     Contender waiter = see(key).waiter(session);
     if (waiter != null && !data.isEmpty() && !data.equals(waiter.data())) {
@@ -155,7 +149,10 @@ final class Plan {
     }
   }
 
-  /** What this request tells a session to hold is not given back when another one ends. */
+  /**
+   * Detaches a held claim from another request, whose end must not release what this request
+   * reports as held.
+   */
   void keep(SyncKey key, long session, long request) {
     Contender holder = see(key).holder(session);
     if (holder != null && holder.isOfAnother(request)) {
@@ -170,9 +167,6 @@ final class Plan {
     }
   }
 
-  // ---- those who go
-
-  /** A holder gives back what it holds. */
   void release(SyncKey key, Contender holder) {
     Look look = look(key);
     changes.add(new Change.Delete(key.holder(holder.session())));
@@ -184,13 +178,13 @@ final class Plan {
     look.released.add(holder.session());
   }
 
-  /** What was kept back of a dead one is free. */
+  /** Ends a lock delay, which frees the expired holder's permits. */
   void lift(SyncKey key, Embargo embargo) {
     changes.add(new Change.Delete(key.embargo(embargo.session())));
     look(key).free += embargo.permits();
   }
 
-  /** A waiter waits no longer, here and wherever it waits together with this. */
+  /** Removes a waiter from the queues of all the locks that it claimed together. */
   void leave(SyncKey key, Contender waiter) {
     for (SyncKey each : group(key, waiter)) {
       Look look = look(each);
@@ -200,7 +194,7 @@ final class Plan {
     }
   }
 
-  /** What a waiter wants all or none of. */
+  /** Returns the keys that the waiter claimed atomically. */
   private static Set<SyncKey> group(SyncKey key, Contender waiter) {
     if (!waiter.isTogether()) {
       return Set.of(key);
@@ -210,13 +204,11 @@ final class Plan {
     return group;
   }
 
-  // ---- those who get it
-
   /**
-   * Grants whoever is next what it wants, if that is free now, in all that it waits for. Who wants
-   * more than there is, since a semaphore was made smaller, waits no longer.
+   * Grants the next eligible waiter its claim if the permits are free. First removes waiters that
+   * need more permits than a shrunken semaphore has.
    *
-   * @return whether there was anything to do
+   * @return whether the plan changed
    */
   boolean settle(SyncKey key) {
     int before = changes.size();
@@ -231,7 +223,7 @@ final class Plan {
     return changes.size() > before;
   }
 
-  /** Grants a waiter all that it waits for together, if it is next everywhere. */
+  /** Grants a waiter all keys of its claim, if it is next and the permits are free for each. */
   private boolean grant(SyncKey key, Contender next) {
     long session = next.session();
     Set<SyncKey> group = group(key, next);
@@ -261,7 +253,7 @@ final class Plan {
     return true;
   }
 
-  /** Grants what the first one cannot have yet to one behind, if the first one waits for that. */
+  /** Grants the permits to a later waiter that the blocked head of the queue waits for. */
   private boolean grantBehind(SyncKey key, Contender head) {
     Look look = look(key);
     if (look.granted || look.free <= 0 || look.before.waitersCount() - look.left.size() < 2) {
@@ -276,7 +268,7 @@ final class Plan {
     return false;
   }
 
-  /** Grants what can be granted now in all that was looked at. */
+  /** Makes the next grant in every synchronizer that the plan has read. */
   void settleAll() {
     seen().forEach(this::settle);
   }

@@ -16,9 +16,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Why claims are refused, in words for people and members for programs. */
+/** Validates claims, and builds the errors that explain why one was rejected. */
 final class Refusals {
-  /** Holders that a refusal names. */
+  /** The number of holders that an error lists. */
   private static final int HOLDERS_NAMED_MAX = 16;
 
   private Refusals() {}
@@ -39,7 +39,10 @@ final class Refusals {
     }
   }
 
-  /** A lock's writer may read; else a claim stays what it was. */
+  /**
+   * Requires that a repeated claim matches what the session holds. A write lock also covers a read
+   * claim.
+   */
   static void demandCovered(SyncKey key, Contender holder, Claim claim) {
     int has = holder.permits();
     int wants = claim.permits();
@@ -49,7 +52,7 @@ final class Refusals {
     }
   }
 
-  /** Who waits does so for the same as before, and for nothing else together with it. */
+  /** Requires that a repeated claim has the same locks and permits as the queued one. */
   static void demandSame(SyncKey key, Contender waiter, SortedMap<SyncKey, Claim> claims) {
     Map<String, Integer> has =
         waiter.isTogether() ? waiter.together() : Map.of(key.name(), waiter.permits());
@@ -73,7 +76,10 @@ final class Refusals {
             + ". Release the existing claim first.");
   }
 
-  /** Such as {@code lock 'a' to read, lock 'b' to write}, or {@code 2 of semaphore 'pool'}. */
+  /**
+   * Describes a claim, such as {@code lock 'a' in read mode} or {@code 2 permit(s) of semaphore
+   * 'pool'}.
+   */
   private static String describe(SyncKey key, Map<String, Integer> permits) {
     List<String> all = new ArrayList<>();
     permits.forEach(
@@ -86,7 +92,7 @@ final class Refusals {
     return String.join(", ", all);
   }
 
-  /** Locks that are wanted together, of which a session has some in a way of their own. */
+  /** Returns the error for a multi-lock claim of which the session already has only a part. */
   static MusterException mixed(Plan plan, Collection<SyncKey> keys, long session) {
     String each =
         keys.stream()
@@ -103,7 +109,7 @@ final class Refusals {
         "The session " + each + ". Release the locks, then acquire them together.");
   }
 
-  /** There is room for one more of those who hold, or of those who wait. */
+  /** Fails if the number of holders or waiters has reached the limit. */
   static void demandRoom(SyncKey key, int contenders) {
     if (contenders >= CoordinationLimits.CONTENDERS_MAX) {
       throw new MusterException(
@@ -150,13 +156,17 @@ final class Refusals {
         .with(members(state, keys, plan));
   }
 
-  /** Such as {@code lock 'orders' is held by 'nightly run on host 7', and 2 wait for it}. */
+  /**
+   * Describes what blocks a claim, such as {@code The lock 'orders' is held by 'backup', with 2
+   * waiters.}
+   */
   static String inTheWay(State state, Synchronizer sync, int waiters) {
     List<Contender> holders = sync.holders();
     StringBuilder detail = new StringBuilder("The " + sync.key());
     if (!sync.embargoes().isEmpty()) {
       detail.append(" is in its lock delay after a holder's session expired");
-    } else if (holders.isEmpty()) { // who is next waits for others, too, or is granted it soon
+    } else if (holders
+        .isEmpty()) { // The next waiter also needs other locks, or is about to be granted this one.
       detail.append(" has no holder");
     } else {
       detail.append(" is held by ");

@@ -3,10 +3,9 @@ package dev.muster.coordination.sync;
 import java.util.List;
 
 /**
- * That a session neither holds something any more nor waits for it.
+ * The result of a release.
  *
- * @param keys of what was asked for, what it held or waited for
- * @param revision that has it so
+ * @param keys the requested keys that the session held or waited for
  */
 public record Released(List<SyncKey> keys, long revision) {
   public Released {

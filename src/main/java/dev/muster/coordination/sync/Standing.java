@@ -6,11 +6,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How a session's claim stands.
+ * The status of a session's claim at a revision.
  *
- * @param tokens of what it holds; empty while it waits
- * @param position in the queue, the next one is 1; of several, the last; 0 if it holds them
- * @param revision of the state that has it so
+ * @param tokens the fencing tokens; empty while the session waits
+ * @param position the position in the queue, starting at 1, or 0 if the claim is held. For several
+ *     locks, the highest position
  */
 public record Standing(SortedMap<SyncKey, Long> tokens, int position, long revision) {
   public Standing {

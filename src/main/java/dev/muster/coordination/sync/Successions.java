@@ -21,38 +21,41 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Grants what holders leave who die without having released: at once, or once their permits have
- * been kept back for the lock-delay. Looks at every synchronizer when it begins, from then on at
- * those that something happens to.
+ * The leader task that grants the permits of expired holders to the next waiters, after the lock
+ * delay if there is one. It scans all synchronizers at the start of a term, and then watches for
+ * changes.
  */
 public final class Successions implements LeaderTask {
-  /** Synchronizers looked at in one tick; the next one goes on behind them. */
+  /** The number of synchronizers checked per tick. The next tick continues with the rest. */
   static final int LOOKED_AT_MAX = 10_000;
 
   static final int COMMANDS_UNDER_WAY_MAX = 64;
 
-  /** Of one synchronizer, so that the command is not too large. */
+  /** Lock delays ended per command, to keep the command within its size limit. */
   static final int LIFTED_AT_ONCE_MAX = 32;
 
   private static final Logger LOG = Logger.getLogger(Successions.class);
 
   private final ReplicatedStore store;
 
-  /** Guarded by this, as all that follows: answers come on other threads. */
+  /**
+   * This and the following fields are guarded by {@code this}, because replies arrive on other
+   * threads.
+   */
   private final Set<SyncKey> underWay = new HashSet<>();
 
   private final Set<SyncKey> toLookAt = new LinkedHashSet<>();
 
-  /** When what is kept back of a session is free, by the tenure's clock. */
+  /** The end of each lock delay by session, in milliseconds since the start of the leader term. */
   private final Map<SyncKey, Map<Long, Long>> ends = new HashMap<>();
 
   private LeaderTerm leaderTerm = new LeaderTerm(0);
   private @Nullable CompletableFuture<Changes> changes;
 
-  /** Where the look at all that are there goes on; absent once it is through. */
+  /** The position of the full scan, or null once it is complete. */
   private @Nullable Cursor cursor;
 
-  /** The last one looked at, in the order of the tree. */
+  /** The last synchronizer scanned, in tree order. */
   private record Cursor(String namespace, String collection, String name) {
     static final Cursor START = new Cursor("", "", "");
   }
@@ -88,7 +91,7 @@ public final class Successions implements LeaderTask {
   @Override
   public synchronized void tick(long tenureMillis) {
     take();
-    State state = store.local(); // has all that was taken note of
+    State state = store.local(); // Read after the events, so that it includes them.
     scan(state);
     Set<SyncKey> now = new LinkedHashSet<>(toLookAt);
     toLookAt.clear();
@@ -103,7 +106,7 @@ public final class Successions implements LeaderTask {
     }
   }
 
-  /** Takes note of what has changed since. */
+  /** Marks the synchronizers that have changed since the last tick. */
   private void take() {
     CompletableFuture<Changes> asked = changes;
     if (asked == null || !asked.isDone()) {
@@ -122,22 +125,24 @@ public final class Successions implements LeaderTask {
           }
         }
       }
-      moved.forEach(session -> toLookAt.addAll(Blockers.places(state, session)));
+      moved.forEach(session -> toLookAt.addAll(Blockers.affectedKeys(state, session)));
       follow(batch.upTo());
-    } else { // too much for the memory of changes, or too many wait on this node: look at all
+    } else { // The history was compacted or the node has too many watchers, so rescan everything.
       cursor = Cursor.START;
       follow(state.revision());
     }
   }
 
-  /** Whether a session holds something now, or waits: elsewhere somebody may be next for that. */
+  /**
+   * Returns whether the event adds a holder or waiter, which can make a waiter elsewhere eligible.
+   */
   private static boolean isEntangling(Event event) {
     SyncKey.Part part = SyncKey.part(event.path());
     return event.type() == Event.Type.CREATED
         && (part == SyncKey.Part.HOLDER || part == SyncKey.Part.WAITER);
   }
 
-  /** Goes on to look at all that are there. */
+  /** Continues the full scan. */
   private void scan(State state) {
     Cursor from = cursor;
     Node all = state.tree().find(Place.ALL);
@@ -168,7 +173,9 @@ public final class Successions implements LeaderTask {
     cursor = null;
   }
 
-  /** One's trouble is not the others'; it is looked at again. */
+  /**
+   * Checks a synchronizer. A failure is retried in the next tick and does not affect the others.
+   */
   private void lookGuarded(State state, SyncKey key, long tenureMillis) {
     try {
       look(state, key, tenureMillis);
@@ -195,7 +202,9 @@ public final class Successions implements LeaderTask {
         lifted++;
       }
     }
-    if (lifted == 0) { // else in the next look: a grant may be refused, what is lifted is not
+    if (lifted
+        == 0) { // A grant can exceed the data budget, so it must not share a command with ending a
+                // delay.
       plan.settle(key);
     }
     if (keptBack.isEmpty()) {
@@ -216,7 +225,7 @@ public final class Successions implements LeaderTask {
     var unused = proposed.whenComplete((reply, failed) -> settled(proposedIn, key));
   }
 
-  /** Whatever became of it: another look tells. */
+  /** Schedules another check, whether the command succeeded or not. */
   private synchronized void settled(LeaderTerm proposedIn, SyncKey key) {
     if (proposedIn.equals(leaderTerm) && underWay.remove(key)) {
       toLookAt.add(key);

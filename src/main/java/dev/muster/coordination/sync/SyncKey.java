@@ -7,11 +7,11 @@ import dev.muster.store.session.SessionId;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
-/** Which synchronizer. */
+/** Identifies a lock, an election or a semaphore. The constructor rejects invalid names. */
 public record SyncKey(String namespace, Kind kind, String name) implements Comparable<SyncKey> {
   static final String HOLDER = "holder-";
   static final String WAITER = "waiter-";
-  static final String EMBARGO = "embargo-";
+  static final String EMBARGO = "embargo-"; // The stored prefix of a lock delay marker.
   static final String SETTINGS = "settings";
 
   private static final int PART_DEPTH = 6;
@@ -21,7 +21,7 @@ public record SyncKey(String namespace, Kind kind, String name) implements Compa
           .thenComparing(SyncKey::kind)
           .thenComparing(SyncKey::name);
 
-  /** What a node in a synchronizer's is. */
+  /** The kinds of child node of a synchronizer. */
   public enum Part {
     HOLDER,
     WAITER,
@@ -29,7 +29,7 @@ public record SyncKey(String namespace, Kind kind, String name) implements Compa
     SETTINGS
   }
 
-  /** What the node at a path is; absent if it is in no synchronizer. */
+  /** Returns the kind of node at the path, or null if it is not a synchronizer's child. */
   public static @Nullable Part part(Path path) {
     String name = path.name();
     if (path.depth() != PART_DEPTH || at(path) == null) {
@@ -44,14 +44,11 @@ public record SyncKey(String namespace, Kind kind, String name) implements Compa
     return name.startsWith(EMBARGO) ? Part.EMBARGO : Part.SETTINGS;
   }
 
-  /**
-   * @throws dev.muster.error.MusterException if the name is none
-   */
   public SyncKey {
     CoordinationLimits.checkName(kind.text(), name);
   }
 
-  /** The synchronizer that a path is at or in; absent if it is in none. */
+  /** Returns the key of the synchronizer that contains the path, or null. */
   public static @Nullable SyncKey at(Path path) {
     Place place = Place.at(path);
     Kind kind = place == null ? null : Kind.of(place.collection());
@@ -68,22 +65,20 @@ public record SyncKey(String namespace, Kind kind, String name) implements Compa
     return place().path();
   }
 
-  /** Another one of the kind, in the same namespace. */
+  /** Returns a key with the same namespace and kind. */
   SyncKey sibling(String otherName) {
     return new SyncKey(namespace, kind, otherName);
   }
 
-  /** Where a session that holds it is: there as long as it does, created when it got it. */
+  /** Returns the path of the node that exists from a session's grant until its release. */
   public Path holder(long session) {
     return path().child(HOLDER + SessionId.format(session));
   }
 
-  /** Where a session that waits for it is. */
   public Path waiter(long session) {
     return path().child(WAITER + SessionId.format(session));
   }
 
-  /** What stays of a holder that dies without having released. */
   Path embargo(long session) {
     return path().child(EMBARGO + SessionId.format(session));
   }
@@ -97,7 +92,7 @@ public record SyncKey(String namespace, Kind kind, String name) implements Compa
     return ORDER.compare(this, other);
   }
 
-  /** {@code lock 'orders'}. */
+  /** Returns text for messages, such as {@code lock 'orders'}. */
   @Override
   public String toString() {
     return kind.text() + " '" + name + "'";

@@ -10,11 +10,11 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * What operators can set of a synchronizer.
+ * A synchronizer's settings. The constructor rejects values beyond the limits.
  *
- * @param permits how many there are; of semaphores only, absent before it is set
- * @param lockDelayMillis for how long the permits of a holder that died without having released
- *     them are kept back
+ * @param permits a semaphore's capacity; null if it is not set, and for other kinds
+ * @param lockDelayMillis how long permits stay unavailable after their holder's session ends
+ *     without releasing them
  */
 public record SyncSettings(@Nullable Integer permits, long lockDelayMillis) {
   public static final SyncSettings DEFAULT = new SyncSettings(null, 0);
@@ -22,10 +22,6 @@ public record SyncSettings(@Nullable Integer permits, long lockDelayMillis) {
   private static final String PERMITS = "permits";
   private static final String LOCK_DELAY = "lock-delay-millis";
 
-  /**
-   * @throws MusterException if there would be less than one permit, or too many
-   * @throws dev.muster.store.core.LimitExceededException if the delay is too long
-   */
   public SyncSettings {
     if (permits != null && (permits < 1 || permits > CoordinationLimits.PERMITS_MAX)) {
       throw new MusterException(

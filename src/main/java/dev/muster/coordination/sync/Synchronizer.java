@@ -14,17 +14,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock, an election or a semaphore as one state has it: who holds permits, who waits for them,
- * and what is kept back of those who died.
+ * A snapshot of a lock, an election or a semaphore: its holders, waiters and lock delays.
  *
- * <p>Permits are granted in the order of arrival: the one who has waited longest gets what it
- * wants, or nobody gets anything. So a writer is not starved by readers that keep coming.
+ * <p>Permits are granted in order of arrival. A waiter that cannot be served blocks those behind
+ * it, so readers cannot starve a writer.
  */
 public final class Synchronizer {
   private static final Comparator<Contender> BY_AGE =
       Comparator.comparingLong(Contender::revision).thenComparingLong(Contender::session);
 
-  /** Holders that are told to be in somebody's way. */
+  /** The number of holders that are reported as blocking a waiter. */
   private static final int IN_THE_WAY_MAX = 100;
 
   private final SyncKey key;
@@ -35,11 +34,7 @@ public final class Synchronizer {
     this.node = node;
   }
 
-  /**
-   * As it is in a state; one that nobody uses is free.
-   *
-   * @throws dev.muster.error.MusterException if the namespace does not exist
-   */
+  /** Reads a synchronizer, or fails if the namespace does not exist. An unused one is free. */
   public static Synchronizer of(State state, SyncKey key) {
     return new Synchronizer(key, key.place().find(state));
   }
@@ -48,7 +43,7 @@ public final class Synchronizer {
     return key;
   }
 
-  /** Its node; absent if nobody uses it. */
+  /** Returns the synchronizer's node, or null if it is unused. */
   public @Nullable Node node() {
     return node;
   }
@@ -57,7 +52,6 @@ public final class Synchronizer {
     return SyncSettings.of(node == null ? null : node.child(SyncKey.SETTINGS));
   }
 
-  /** Whether something was set of it. */
   public boolean isConfigured() {
     return node != null && node.child(SyncKey.SETTINGS) != null;
   }
@@ -71,13 +65,16 @@ public final class Synchronizer {
     }
   }
 
-  /** How many permits there are, held or free. */
+  /** Returns the total number of permits. */
   public int capacity() {
     Integer permits = settings().permits();
     return key.kind() == Kind.SEMAPHORE ? permits == null ? 0 : permits : key.kind().capacity();
   }
 
-  /** How many permits may be granted now; fewer than none if a semaphore was made smaller. */
+  /**
+   * Returns the number of available permits, which is negative if a semaphore has shrunk below its
+   * use.
+   */
   public long free() {
     long taken = 0;
     for (Node holder : Primitives.children(node, SyncKey.HOLDER).values()) {
@@ -89,29 +86,25 @@ public final class Synchronizer {
     return capacity() - taken;
   }
 
-  // ---- who
-
-  /** Who holds permits, in the order in which they were granted. */
+  /** Returns the holders in the order of their grants. */
   public List<Contender> holders() {
     return all(SyncKey.HOLDER);
   }
 
-  /** Who waits, in the order in which they came. */
+  /** Returns the waiters in order of arrival. */
   public List<Contender> waiters() {
     return all(SyncKey.WAITER);
   }
 
-  /** The holder that a session is; absent if it is none. */
   public @Nullable Contender holder(long session) {
     return one(key.holder(session).name());
   }
 
-  /** The waiter that a session is; absent if it is none. */
   public @Nullable Contender waiter(long session) {
     return one(key.waiter(session).name());
   }
 
-  /** The holder that a token was given to; absent if there is none any more. */
+  /** Returns the holder with this fencing token, or null if the token is stale. */
   public @Nullable Contender holderOf(long token) {
     for (Map.Entry<String, Node> child : Primitives.children(node, SyncKey.HOLDER).entrySet()) {
       if (child.getValue().stat().createdRevision() == token) {
@@ -129,7 +122,7 @@ public final class Synchronizer {
     return Primitives.children(node, SyncKey.WAITER).size();
   }
 
-  /** Who is next; absent if nobody waits. */
+  /** Returns the first waiter, or null. */
   public @Nullable Contender head() {
     String oldest = null;
     Node found = null;
@@ -144,9 +137,9 @@ public final class Synchronizer {
   }
 
   /**
-   * The sessions that have to go before a waiter is granted it: the one that is ahead of it, or the
-   * holders that leave no room. Where nobody is in its way here, those who are at the other locks
-   * that it wants together with this one.
+   * Returns the sessions that directly block a waiter: the waiter ahead of it, or else the holders
+   * if too few permits are free. If nothing blocks it here, returns the blockers at the other locks
+   * of its claim.
    */
   public List<Long> inTheWayOf(State state, Contender waiter) {
     List<Long> here = inTheWayOf(waiter);
@@ -179,7 +172,7 @@ public final class Synchronizer {
         : holders().stream().map(Contender::session).limit(IN_THE_WAY_MAX).toList();
   }
 
-  /** What is kept back of holders that have died. */
+  /** Returns the active lock delays, which are the markers whose holders no longer exist. */
   public List<Embargo> embargoes() {
     List<Embargo> inForce = new ArrayList<>();
     for (Map.Entry<String, Node> child : Primitives.children(node, SyncKey.EMBARGO).entrySet()) {

@@ -1,6 +1,6 @@
 /**
- * Synchronizers: locks, elections and semaphores. All three hand out permits, in the order of
- * arrival; they differ in how many there are.
+ * Synchronizers: locks, elections and semaphores. All three grant permits in order of arrival, and
+ * differ only in the number of permits.
  */
 @NullMarked
 package dev.muster.coordination.sync;

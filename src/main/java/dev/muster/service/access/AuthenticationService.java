@@ -96,7 +96,7 @@ public class AuthenticationService {
         roles.isEmpty() ? names : List.of());
   }
 
-  /** Adds the roles assigned to a holder, such as {@link Holder#ANY_ZOOKEEPER_CLIENT}. */
+  /** Adds the roles that are bound to a principal, such as {@link Holder#ANY_ZOOKEEPER_CLIENT}. */
   public Identity withRolesOf(Identity who, Holder holder) {
     List<String> roles = new ArrayList<>(who.roles());
     roles.addAll(holders.roles(store.local(), List.of(holder)));

@@ -25,7 +25,10 @@ import java.util.function.Function;
 public class RoleService {
   private static final String SUBJECT = "access/roles/";
 
-  /** Any single grant fits, and two facts fit into a node's attributes. */
+  /**
+   * The size of one audit detail. Any single grant fits, and two details fit into a node's
+   * attributes.
+   */
   private static final int FACT_CHARS_MAX = 1_200;
 
   private final Roles roles;

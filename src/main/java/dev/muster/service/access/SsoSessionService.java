@@ -63,7 +63,10 @@ public class SsoSessionService {
     return Secret.create(PREFIX, user, random).text();
   }
 
-  /** Stores a session, and returns the revision to pass to {@link #find}. */
+  /**
+   * Creates or replaces a session, and returns the revision to pass to {@link #find}. If the user
+   * is at the session limit, evicts the least recently written session.
+   */
   public Uni<Long> put(String secret, String content, Duration ttl) {
     Path path = Objects.requireNonNull(path(secret));
     Path user = path.parent();

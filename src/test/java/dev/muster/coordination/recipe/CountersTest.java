@@ -120,7 +120,7 @@ class CountersTest extends RecipeWorld {
                 new Change.Ensure(orders.path(), Life.container()),
                 Change.Create.persistent(Counters.value(orders), Bytes.utf8("7")))));
     CompletableFuture<Counters.Changed> set = counters.set(orders, 8, new Precondition.Present());
-    assertFalse(set.isDone(), "this node knows of no counter, and asks");
+    assertFalse(set.isDone(), "the lagging node waits for a linearizable read");
     store.catchUp();
     assertEquals(8, get(set).after().value());
   }
@@ -141,7 +141,7 @@ class CountersTest extends RecipeWorld {
     refused(ErrorCode.UNKNOWN_NAMESPACE, counters.delete(elsewhere, ANY));
   }
 
-  /** Clients of another node add before whatever this one sends is there. */
+  /** Another node's addition commits just before each of this node's commands. */
   @Test
   void nobodyIsKeptBackByOthersWhoAddAllTheTime() {
     ReplicatedStore overtaken =
@@ -157,14 +157,14 @@ class CountersTest extends RecipeWorld {
     assertEquals(1, added.before());
     assertEquals(11, added.after().value());
     Counters.Changed set = get(behind.set(orders, 100, ANY));
-    assertEquals(12, set.before(), "what others added meanwhile is told, and not lost unseen");
+    assertEquals(12, set.before(), "the previous value includes concurrent additions");
     assertEquals(100, value());
     get(behind.set(orders, 200, new Precondition.Present()));
     get(behind.delete(orders, ANY));
     assertFalse(Counters.of(state(), orders).isSet());
   }
 
-  /** Two nodes that overtake each other. */
+  /** Two nodes add concurrently. */
   @Test
   void losesNothingHoweverManyAdd() {
     ExecutorService pool = Executors.newFixedThreadPool(4);
@@ -181,7 +181,7 @@ class CountersTest extends RecipeWorld {
       }
       TreeSet<Long> seen = new TreeSet<>();
       all.forEach(each -> seen.add(get(each).after().value()));
-      assertEquals(200, seen.size(), "each sees a value of its own");
+      assertEquals(200, seen.size(), "each addition returns a distinct value");
       assertEquals(200, Counters.of(shared.local(), orders).value());
     } finally {
       pool.shutdownNow();

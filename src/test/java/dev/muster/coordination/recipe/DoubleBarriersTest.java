@@ -81,7 +81,7 @@ class DoubleBarriersTest extends RecipeWorld {
     long one = session();
     assertTrue(enter(one, 1).open());
     long two = session();
-    assertFalse(enter(two, 1).open(), "the next round is its");
+    assertFalse(enter(two, 1).open(), "it waits for the next round");
     assertEquals(0, leave(one).remaining());
     assertTrue(isOpenTo(two));
   }
@@ -122,10 +122,10 @@ class DoubleBarriersTest extends RecipeWorld {
     assertFalse(enter(four, 2).open());
     assertFalse(isOpenTo(four));
     leave(one);
-    assertFalse(enter(one, 2).open(), "whoever comes back does so for a later round");
+    assertFalse(enter(one, 2).open(), "a returning member waits for a later round");
     assertFalse(isOpenTo(three));
     leave(two);
-    assertTrue(isOpenTo(three) && isOpenTo(four), "in the revision that ended the first");
+    assertTrue(isOpenTo(three) && isOpenTo(four), "the next round opens as the first ends");
     assertFalse(isOpenTo(one));
     assertTrue(barrier().round() > first);
     assertEquals(0, barrier().remaining(first));
@@ -142,14 +142,14 @@ class DoubleBarriersTest extends RecipeWorld {
     enter(two, 1);
     enter(three, 1);
     kill(one);
-    assertFalse(isOpenTo(two), "nobody has seen it yet");
+    assertFalse(isOpenTo(two), "no request has opened the round yet");
     assertTrue(barrier().canOpen());
     assertTrue(get(barriers.open(start)));
     assertFalse(get(barriers.open(start)));
     assertTrue(isOpenTo(two));
     assertFalse(isOpenTo(three));
     kill(two);
-    assertTrue(enter(three, 1).open(), "asking again is enough");
+    assertTrue(enter(three, 1).open(), "repeating the request opens the round");
     kill(three);
     long four = session();
     assertTrue(enter(four, 1).open());
@@ -216,7 +216,8 @@ class DoubleBarriersTest extends RecipeWorld {
     enter(one, 2);
     enter(two, 2);
     kill(one, two);
-    assertTrue(state().tree().find(start.path()).children().isEmpty(), "so its container goes");
+    assertTrue(
+        state().tree().find(start.path()).children().isEmpty(), "the container can be collected");
     submit(new Change.Delete(start.path()));
     assertNull(state().tree().find(start.path()));
     assertFalse(enter(session(), 2).open());

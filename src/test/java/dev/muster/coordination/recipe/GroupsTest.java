@@ -28,7 +28,7 @@ class GroupsTest extends RecipeWorld {
     Groups.Joined again = get(groups.join(workers, "w1", one, DATA));
     assertFalse(again.created());
     assertEquals(joined.modifiedRevision(), again.modifiedRevision());
-    assertEquals(revision, state().revision(), "the same again changes nothing");
+    assertEquals(revision, state().revision(), "joining is idempotent");
     Groups.Joined changed = get(groups.join(workers, "w1", one, Bytes.utf8("2")));
     assertTrue(changed.modifiedRevision() > joined.modifiedRevision());
     Groups.Member member = Groups.find(state(), workers, "w1");

@@ -128,7 +128,7 @@ class QueuesTest extends RecipeWorld {
     Queues.Taken b = take(one);
     MusterException stale = refused(ErrorCode.STALE_TOKEN, queues.requeue(mails, one, a.token()));
     assertEquals(b.token(), stale.members().get("actual"));
-    assertEquals(1, queue().length(), "nothing happened to what it holds now");
+    assertEquals(1, queue().length(), "the current claim is unaffected");
   }
 
   @Test
@@ -143,7 +143,7 @@ class QueuesTest extends RecipeWorld {
     assertEquals(
         1, refused(ErrorCode.QUEUE_EMPTY, queues.take(mails, two)).members().get("length"));
     assertFalse(Queues.mayTake(state(), mails, two));
-    assertTrue(Queues.mayTake(state(), mails, one), "it has one");
+    assertTrue(Queues.mayTake(state(), mails, one), "the session already holds an item");
   }
 
   @Test
@@ -187,8 +187,8 @@ class QueuesTest extends RecipeWorld {
   }
 
   /**
-   * Two nodes, each of which goes in turn, and overtakes the other. An item is two writes: so few
-   * cannot overtake anybody {@link Steps#ATTEMPTS_MAX} times in a row.
+   * Consumers on two nodes compete for items. Each item takes two writes, so there are too few
+   * writes to exhaust the {@link Steps#ATTEMPTS_MAX} retries of any request.
    */
   @Test
   void nobodyGetsWhatAnotherHas() {

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** A ledger with a namespace, and sessions that live and die as a test wants. */
+/** An in-memory store with a namespace, and helpers that open and expire sessions. */
 abstract class RecipeWorld {
   static final String NAMESPACE = "shop";
 

@@ -32,9 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Sessions that claim, give up, release and die at random, by way of three nodes that lag at
- * random, with a leader that looks after the dead now and then. After every step it must be as
- * promised.
+ * Sessions claim, withdraw, release and expire at random through three nodes that lag at random,
+ * while the leader's handover task runs at random times. Checks the invariants after every command.
  */
 @Tag("extended")
 class ClaimsRandomTest {
@@ -60,7 +59,7 @@ class ClaimsRandomTest {
     new Run(new Random(seed)).go();
   }
 
-  /** Has every command looked at before anybody learns of it. */
+  /** Checks the invariants after each command, before its reply is delivered. */
   private static final class Watched extends ForwardingStore {
     private final Runnable look;
 
@@ -112,7 +111,7 @@ class ClaimsRandomTest {
       before = world.store.agreed();
     }
 
-    /** What was answered is looked at, one by one. */
+    /** Delivers the pending replies in order. */
     private void run() {
       for (Runnable task = toRun.poll(); task != null; task = toRun.poll()) {
         task.run();
@@ -132,19 +131,23 @@ class ClaimsRandomTest {
         tick(200);
         run();
       }
-      assertTrue(asked.stream().allMatch(CompletableFuture::isDone), "all were answered");
+      assertTrue(asked.stream().allMatch(CompletableFuture::isDone), "all requests completed");
       for (SyncKey key : KEYS) {
         assertFalse(
-            Claims.canSettle(world.store.local(), key), key + ": nobody waits for what is free");
+            Claims.canSettle(world.store.local(), key), key + ": no waiter could be granted");
         assertEquals(List.of(), world.see(key).embargoes());
         for (Contender waiter : world.see(key).waiters()) {
-          assertTrue(isStopped(world.store.local(), waiter, key), key + ": nobody waits in vain");
+          assertTrue(
+              isStopped(world.store.local(), waiter, key), key + ": every waiter is blocked");
         }
       }
       world.close();
     }
 
-    /** Somebody holds what it wants, or is ahead of it and does not wait for it. */
+    /**
+     * Returns whether too few permits are free, or an earlier waiter that does not wait for this
+     * one is ahead.
+     */
     private static boolean isStopped(State state, Contender waiter, SyncKey key) {
       Set<String> names = waiter.isTogether() ? waiter.together().keySet() : Set.of(key.name());
       for (SyncKey each : KEYS) {
@@ -161,7 +164,7 @@ class ClaimsRandomTest {
       return false;
     }
 
-    /** Whether a session waits for what another one holds, found by trying all ways. */
+    /** Returns whether a session transitively waits for a holder, by exhaustive search. */
     private static boolean waitsFor(State state, long session, long holder) {
       Set<Long> found = new HashSet<>(Set.of(session));
       boolean holds = false;
@@ -204,7 +207,7 @@ class ClaimsRandomTest {
       }
     }
 
-    /** The end of a request, told or untold. */
+    /** Ends a request by a timeout or a disconnection. */
     private void end(long session) {
       List<SyncKey> key = List.of(KEYS.get(random.nextInt(KEYS.size())));
       ask(
@@ -308,34 +311,34 @@ class ClaimsRandomTest {
               .addAll(waiter.isTogether() ? waiter.together().keySet() : Set.of(key.name()));
         }
       }
-      assertEquals(wanted, held, "who waits for several waits for all of them");
+      assertEquals(wanted, held, "a multi-lock waiter is in all its queues");
       before = now;
     }
 
     private void check(SyncKey key, Synchronizer was, Synchronizer is) {
-      assertTrue(is.free() >= 0, key + " has no more permits than there are");
+      assertTrue(is.free() >= 0, key + " is within its capacity");
       long newest = newestToken.getOrDefault(key, 0L);
       Set<Long> tokens = new HashSet<>();
       for (Contender holder : is.holders()) {
-        assertTrue(tokens.add(holder.revision()), key + ": no two holders of one token");
+        assertTrue(tokens.add(holder.revision()), key + ": tokens are unique");
         Contender same = was.holder(holder.session());
         if (same != null && same.revision() == holder.revision()) {
           continue;
         }
-        assertTrue(holder.revision() > newest, key + ": tokens grow");
+        assertTrue(holder.revision() > newest, key + ": tokens increase");
         for (Contender waiter : is.waiters()) {
           Contender waited = was.waiter(holder.session());
           long since = waited == null ? holder.revision() : waited.revision();
           assertTrue(
               since < waiter.revision() || waitsFor(before, waiter.session(), holder.session()),
-              key + ": nobody is overtaken but who waits for the one behind");
+              key + ": a waiter is overtaken only by a session that it waits for");
         }
         newestToken.merge(key, holder.revision(), Math::max);
       }
       for (Embargo embargo : was.embargoes()) {
         boolean kept =
             is.embargoes().stream().anyMatch(still -> still.session() == embargo.session());
-        assertTrue(kept || clock >= embargo.delayMillis(), key + ": kept back for its time");
+        assertTrue(kept || clock >= embargo.delayMillis(), key + ": the lock delay is observed");
       }
     }
   }

@@ -35,7 +35,7 @@ class ClaimsTest {
     world.close();
   }
 
-  // ---- one lock
+  // ---- Exclusive locks
 
   @Test
   void whoComesFirstHoldsIt() {
@@ -60,7 +60,7 @@ class ClaimsTest {
     for (int i = 0; i < 5; i++) {
       assertEquals(List.of(sessions.get(i)), world.holders(A));
       long token = world.token(A, sessions.get(i));
-      assertTrue(token > last, "tokens grow");
+      assertTrue(token > last, "tokens increase");
       last = token;
       get(claims.release(List.of(A), sessions.get(i), token));
     }
@@ -114,7 +114,7 @@ class ClaimsTest {
     long trying = world.open();
     world.lock(A, dead);
     world.lock(A, waiting);
-    world.die(dead); // free, but for one who has waited for it
+    world.die(dead); // The lock has no holder, but it still has a waiter.
 
     refused(ErrorCode.NOT_ACQUIRED, claims.claim(one(A, Claim.exclusive()), trying, false));
   }
@@ -182,7 +182,7 @@ class ClaimsTest {
     MusterException refusal =
         refused(ErrorCode.NOT_ACQUIRED, claims.withdraw(List.of(A), two, SyncWorld.REQUEST));
     assertEquals("The lock 'a' is held by 'session " + one + "'.", refusal.getMessage());
-    assertEquals(0, refusal.members().get("waiters"), "who has left waits no longer");
+    assertEquals(0, refusal.members().get("waiters"), "the withdrawn waiter is not counted");
     assertEquals(List.of(), world.waiters(A));
   }
 
@@ -211,7 +211,7 @@ class ClaimsTest {
     assertEquals(ErrorCode.INVALID_NAME, refused.code());
   }
 
-  // ---- readers and writers
+  // ---- Read and write locks
 
   @Test
   void readersShareAndAWriterIsAlone() {
@@ -220,7 +220,7 @@ class ClaimsTest {
     long writer = world.open();
     assertTrue(world.read(A, one).isHeld());
     assertTrue(world.read(A, two).isHeld());
-    assertTrue(world.token(A, two) > world.token(A, one), "each has a token of its own");
+    assertTrue(world.token(A, two) > world.token(A, one), "each reader has its own token");
 
     assertEquals(1, world.lock(A, writer).position());
     get(claims.release(List.of(A), one, null));
@@ -272,7 +272,7 @@ class ClaimsTest {
     refused(ErrorCode.CLAIM_DIFFERS, claims.claim(one(A, Claim.exclusive()), one, true));
   }
 
-  // ---- several nodes
+  // ---- Several nodes
 
   @Test
   void twoNodesThatSeeItFreeDoNotBothGetIt() {
@@ -317,14 +317,14 @@ class ClaimsTest {
     CompletableFuture<Released> released = claims.release(List.of(A), one, null);
     CompletableFuture<Standing> tried =
         world.claimsOfAnotherNode().claim(one(A, Claim.exclusive()), two, false);
-    assertFalse(tried.isDone(), "what it saw held may be free");
+    assertFalse(tried.isDone(), "the lagging node waits for a linearizable read");
     world.store.catchUp();
 
     get(released);
     assertTrue(get(tried).isHeld());
   }
 
-  // ---- settings
+  // ---- Settings, elections and forced releases
 
   @Test
   void whatNobodyUsesIsDeletedAndWhatSomebodyUsesIsNot() {
@@ -358,7 +358,7 @@ class ClaimsTest {
 
     get(claims.proclaim(election, one, term, new Claim(1, "", Bytes.utf8("\"new\""))));
     assertEquals("\"new\"", world.see(election).holder(one).data().utf8());
-    assertEquals(term, world.token(election, one), "the term goes on");
+    assertEquals(term, world.token(election, one), "the term is unchanged");
     MusterException refusal =
         refused(
             ErrorCode.NOT_HELD,

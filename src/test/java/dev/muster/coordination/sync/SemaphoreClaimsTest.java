@@ -43,7 +43,8 @@ class SemaphoreClaimsTest {
 
     assertTrue(world.claim(pool, one, Claim.of(2)).isHeld());
     assertFalse(world.claim(pool, two, Claim.of(2)).isHeld());
-    assertFalse(world.claim(pool, three, Claim.of(1)).isHeld(), "none overtakes another");
+    assertFalse(
+        world.claim(pool, three, Claim.of(1)).isHeld(), "a smaller claim does not overtake");
     assertEquals(1, world.see(pool).free());
     refused(ErrorCode.INVALID_PERMITS, claims.claim(one(pool, Claim.of(4)), three, true));
 

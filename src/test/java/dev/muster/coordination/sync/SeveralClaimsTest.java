@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Locks that are wanted together. */
+/** Claims that acquire several locks atomically. */
 class SeveralClaimsTest {
   private static final SyncKey A = lock("a");
   private static final SyncKey B = lock("b");
@@ -39,7 +39,7 @@ class SeveralClaimsTest {
     assertEquals(List.of(), world.holders(A));
     Standing waiting = get(claims.claim(all(A, B, C), two, true));
     assertFalse(waiting.isHeld());
-    assertEquals(List.of(), world.holders(A), "who waits holds nothing");
+    assertEquals(List.of(), world.holders(A), "a waiter holds none of its locks");
 
     get(claims.release(List.of(B), one, null));
     Standing held = Claims.standing(world.store.local(), List.of(A, B, C), two);
@@ -53,7 +53,7 @@ class SeveralClaimsTest {
     long one = world.open();
     long token = get(claims.claim(all(A, B, C), one, true)).tokens().get(A);
     get(claims.release(List.of(B), one, null));
-    world.lock(B, one); // again, by another token
+    world.lock(B, one); // Reacquired with a new token.
 
     assertEquals(List.of(A, C), get(claims.release(List.of(A, B, C), one, token)).keys());
 
@@ -91,7 +91,7 @@ class SeveralClaimsTest {
     get(claims.release(List.of(A, B, C), holder, null));
     assertEquals(List.of(one), world.holders(A));
     assertEquals(List.of(one), world.holders(B));
-    assertEquals(List.of(), world.holders(C), "not before it can have B, too");
+    assertEquals(List.of(), world.holders(C), "C is granted only together with B");
     get(claims.release(List.of(A, B), one, null));
     assertEquals(List.of(two), world.holders(B));
     assertEquals(List.of(two), world.holders(C));
@@ -110,7 +110,7 @@ class SeveralClaimsTest {
     get(claims.release(List.of(B), several, null));
 
     assertEquals(List.of(), world.waiters(B));
-    assertEquals(List.of(behind), world.holders(A), "who was behind it is next");
+    assertEquals(List.of(behind), world.holders(A), "the next waiter is granted the lock");
   }
 
   @Test
@@ -150,7 +150,9 @@ class SeveralClaimsTest {
     world.lock(A, holder);
     get(claims.claim(all(A, B), several, true));
 
-    assertTrue(get(claims.claim(all(B), holder, false)).isHeld(), "nobody else could have it");
+    assertTrue(
+        get(claims.claim(all(B), holder, false)).isHeld(),
+        "the only waiter is blocked by this session");
     assertEquals(List.of(several), world.waiters(B));
 
     get(claims.release(List.of(A), holder, null));
@@ -181,7 +183,7 @@ class SeveralClaimsTest {
     world.lock(A, holder);
     world.lock(C, between);
     get(claims.claim(all(B, C), several, true));
-    assertFalse(world.lock(B, holder).isHeld(), "the one ahead waits for somebody else");
+    assertFalse(world.lock(B, holder).isHeld(), "the first waiter is blocked by another session");
 
     world.lock(A, between);
 

@@ -44,7 +44,7 @@ class SuccessionsTest {
     successions.begin(new LeaderTerm(world.store.local().revision()));
   }
 
-  /** So much later; the second tick sees what the first one did. */
+  /** Advances the clock and ticks twice, so that the second tick sees the writes of the first. */
   private void tick(long millis) {
     clock += millis;
     successions.tick(clock);

@@ -26,11 +26,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
-/** A namespace, sessions that live and die, and claims, without a network. */
+/** An in-memory store with a namespace, and helpers for sessions and claims. */
 final class SyncWorld implements AutoCloseable {
   static final String NAMESPACE = "shop";
 
-  /** Who asks in tests that are not about requests. */
+  /** The request id for tests in which it does not matter. */
   static final long REQUEST = 1;
 
   private static final Path FILLER = Path.of("/filler");
@@ -44,9 +44,7 @@ final class SyncWorld implements AutoCloseable {
     this(new LocalStore(), UnaryOperator.identity());
   }
 
-  /**
-   * @param seen the ledger as the claims see it
-   */
+  /** Creates a fixture whose claims write through a decorator of the store. */
   SyncWorld(LocalStore store, UnaryOperator<ReplicatedStore> seen) {
     this.store = store;
     this.seen = seen.apply(store);
@@ -55,7 +53,7 @@ final class SyncWorld implements AutoCloseable {
     store.submitElsewhere(new Command.Transact(List.of(), List.of(namespace)));
   }
 
-  /** What does not take turns with the others. */
+  /** Returns an instance with its own write queue, as another node has. */
   Claims claimsOfAnotherNode() {
     return new Claims(new Steps(seen, new Turns()));
   }
@@ -74,12 +72,12 @@ final class SyncWorld implements AutoCloseable {
     return id;
   }
 
-  /** As if it had not been heard of for its ttl. */
+  /** Closes a session, as the leader does when its TTL expires. */
   void die(long session) {
     submit(new Command.CloseSessions(List.of(), List.of(session)));
   }
 
-  /** The tree weighs more than it may from now on. */
+  /** Makes the tree exceed the data budget. */
   void fillTheBudget() {
     submit(
         new Command.Transact(
@@ -99,7 +97,7 @@ final class SyncWorld implements AutoCloseable {
     return Synchronizer.of(store.local(), key);
   }
 
-  /** Claims one thing alone, and waits for it in the queue. */
+  /** Claims one synchronizer, and joins its queue if it is not free. */
   Standing claim(SyncKey key, long session, Claim claim) {
     return get(claims.claim(one(key, claim.by(REQUEST)), session, true));
   }
@@ -124,7 +122,7 @@ final class SyncWorld implements AutoCloseable {
     return claims;
   }
 
-  /** Who holds it, in the order in which they got it. */
+  /** Returns the holders' sessions in the order of their grants. */
   List<Long> holders(SyncKey key) {
     return see(key).holders().stream().map(Contender::session).toList();
   }

@@ -55,10 +55,11 @@ class AccessResourceTest {
   @BeforeEach
   void readFirstToken() throws IOException {
     Path file = data.resolve("admin-token");
-    Http.await("the first token is there", () -> Files.exists(file));
+    Http.await("the initial token file exists", () -> Files.exists(file));
     admin = Files.readString(file).trim();
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
-    Http.await("it counts", () -> as(admin).get(ACCESS + "/me").statusCode() == 200);
+    Http.await(
+        "the initial token is accepted", () -> as(admin).get(ACCESS + "/me").statusCode() == 200);
   }
 
   private static RequestSpecification as(String token) {
@@ -198,7 +199,7 @@ class AccessResourceTest {
         .put(ACCESS + "/roles/" + name);
   }
 
-  /** A token whose role gives these verbs there. */
+  /** Creates a token whose role grants the comma-separated verbs on the address. */
   private String token(String verbs, String on) {
     String role = name("role");
     role(
@@ -245,8 +246,8 @@ class AccessResourceTest {
         .then()
         .statusCode(401)
         .body("code", equalTo("invalid-token"));
-    // What tells nothing of what is kept.
-    Http.await("it is ready", () -> given().get("/q/health/ready").statusCode() == 200);
+    // Health endpoints reveal no stored data and need no token.
+    Http.await("the node is ready", () -> given().get("/q/health/ready").statusCode() == 200);
   }
 
   @Test
@@ -347,7 +348,7 @@ class AccessResourceTest {
     String poll =
         "{\"items\":[{\"namespace\":\"%s\",\"name\":\"a\",\"revision\":%s}],\"content\":true}"
             .formatted(namespace, revision);
-    Http.await("who went away is missed", () -> watchers.count() == 0);
+    Http.await("earlier long polls have ended", () -> watchers.count() == 0);
     try (Socket socket = Http.connect()) {
       Http.write(
           socket,
@@ -359,7 +360,7 @@ class AccessResourceTest {
                   + poll.length()
                   + "\r\n\r\n"
                   + poll);
-      Http.await("it waits", () -> watchers.count() == 1);
+      Http.await("the long poll is waiting", () -> watchers.count() == 1);
       role(role, grants.formatted("another")).then().statusCode(200);
       as(admin).contentType("text/plain").body("new").put(item).then().statusCode(200);
       String answer = Http.readUntil(socket, "not-allowed");
@@ -471,7 +472,7 @@ class AccessResourceTest {
     as(admin).put("/api/v1/namespaces/" + from);
     as(admin).put("/api/v1/namespaces/" + to);
     String copy = "/api/v1/namespaces/" + to + "/copy?from=" + from;
-    as(token("publish", "/namespaces/" + to)) // it would be told what there is
+    as(token("publish", "/namespaces/" + to)) // The response would reveal the target's items.
         .post(copy)
         .then()
         .statusCode(403)
@@ -545,7 +546,7 @@ class AccessResourceTest {
     as(token).get(ACCESS + "/can?verb=read&on=x").then().statusCode(400);
   }
 
-  // ---- with a browser
+  // ---- Browsers
 
   @Test
   void aBrowserKeepsItsTokenWhereNoPageReadsIt() {

@@ -55,9 +55,10 @@ class UsersResourceTest {
   @BeforeEach
   void readFirstToken() throws IOException {
     Path file = data.resolve("admin-token");
-    Http.await("the first token is there", () -> Files.exists(file));
+    Http.await("the initial token file exists", () -> Files.exists(file));
     admin = Files.readString(file).trim();
-    Http.await("it counts", () -> as(admin).get(ACCESS + "/me").statusCode() == 200);
+    Http.await(
+        "the initial token is accepted", () -> as(admin).get(ACCESS + "/me").statusCode() == 200);
   }
 
   private static RequestSpecification as(String token) {
@@ -135,7 +136,7 @@ class UsersResourceTest {
     with(cookie).get(ACCESS + "/me").then().statusCode(401).body("code", equalTo("invalid-token"));
   }
 
-  /** Whoever gave the browser a cookie of theirs does not share what is signed in later. */
+  /** Prevents session fixation: a planted cookie must not become the new session's secret. */
   @Test
   void aSecretIsNeverTakenFromWhoSignsIn() {
     String name = user("reader");
@@ -340,6 +341,6 @@ class UsersResourceTest {
     assertEquals(Caller.network("2001:db8:1:2::1"), Caller.network("2001:db8:1:2:3::4"));
     assertNotEquals(Caller.network("2001:db8:1:2::1"), Caller.network("2001:db8:1:3::1"));
     assertNotEquals(Caller.network("10.0.0.1"), Caller.network("10.0.0.2"));
-    assertEquals("", Caller.network("what a proxy says"));
+    assertEquals("", Caller.network("not an address"));
   }
 }

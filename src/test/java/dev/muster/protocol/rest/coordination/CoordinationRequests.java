@@ -10,12 +10,12 @@ import java.net.http.HttpResponse;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** A namespace, and sessions that claim what is in it. */
+/** Creates a namespace, and builds the paths of its locks, elections and semaphores. */
 public final class CoordinationRequests {
   public final String namespace = Http.namespace();
   public final String base = Http.API + "/namespaces/" + namespace;
 
-  /** A session of the test's own. */
+  /** A session that sends requests with its secret. */
   public record Client(String id, String secret) {
     public static Client open() {
       Response opened =
@@ -35,7 +35,7 @@ public final class CoordinationRequests {
       return with().contentType("application/json").body(json);
     }
 
-    /** Sends a request that waits, and does not wait for its answer. */
+    /** Sends a request with {@code Prefer: wait} asynchronously. */
     CompletableFuture<HttpResponse<String>> later(
         String method, String path, String json, int waitSeconds) {
       return Http.later(

@@ -88,7 +88,7 @@ class DoubleBarriersResourceTest extends WaitingRequests {
     }
     awaitParked(4);
     assertTrue(leaving.stream().noneMatch(CompletableFuture::isDone));
-    sessions.get(4).end(); // who dies has left
+    sessions.get(4).end(); // Ending the session counts as leaving.
     for (CompletableFuture<HttpResponse<String>> each : leaving) {
       assertEquals(200, each.get().statusCode(), each.get().body());
       assertTrue(each.get().body().contains("\"remaining\":0"), each.get().body());

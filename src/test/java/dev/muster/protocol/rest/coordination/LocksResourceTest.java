@@ -99,7 +99,7 @@ class LocksResourceTest {
         .statusCode(200)
         .body("released", contains("orders"));
     problem(one.with().delete(world.claim("orders", one)), 409, "not-held");
-    assertTrue(world.acquire("orders", two) > token, "tokens grow");
+    assertTrue(world.acquire("orders", two) > token, "tokens increase");
   }
 
   @Test
@@ -170,7 +170,7 @@ class LocksResourceTest {
     CompletableFuture<Released> released;
     Socket leaving = waitFor("orders", two);
     try (leaving) {
-      store.holdBack(); // it has been granted before this node knows
+      store.holdBack(); // The grant commits before this node applies it.
       released =
           new Claims(new Steps(store, new Turns()))
               .release(
@@ -178,11 +178,11 @@ class LocksResourceTest {
                   SessionId.parse(one.id()).orElseThrow(),
                   null);
     }
-    Http.await("nobody waits", () -> watchers.count() == 0);
+    Http.await("no request is waiting", () -> watchers.count() == 0);
     store.catchUp();
     assertEquals(1, released.join().keys().size());
     Http.await(
-        "it is free", () -> !given().get(world.lock("orders")).jsonPath().getBoolean("held"));
+        "the lock is free", () -> !given().get(world.lock("orders")).jsonPath().getBoolean("held"));
   }
 
   @Test
@@ -192,9 +192,9 @@ class LocksResourceTest {
     Socket leaving = waitFor("orders", two);
     try (leaving) {
       again = claimLater("orders", two, 50, "");
-      Http.await("both wait", () -> watchers.count() == 2);
+      Http.await("both requests are waiting", () -> watchers.count() == 2);
     }
-    Http.await("one waits", () -> watchers.count() == 1);
+    Http.await("one request is waiting", () -> watchers.count() == 1);
     one.with().delete(world.claim("orders", one)).then().statusCode(200);
     assertEquals(200, again.get().statusCode(), again.get().body());
   }
@@ -444,7 +444,7 @@ class LocksResourceTest {
     problem(one.with().put(world.claim(many.toString(), one)), 400, "limit-exceeded");
   }
 
-  /** Sends a request that waits until it is answered, or its connection is closed. */
+  /** Sends a waiting claim on its own socket, so that the test can disconnect. */
   private Socket waitFor(String lock, Client client) throws IOException {
     Socket socket = Http.connect();
     Http.write(

@@ -1,0 +1,5 @@
+/** Roles, their bindings to principals, and authorization decisions. */
+@NullMarked
+package dev.muster.access.role;
+
+import org.jspecify.annotations.NullMarked;
