@@ -91,7 +91,7 @@ public record Contender(
     if (request
         != Claim
             .NO_REQUEST) { // The fixed width lets a retry replace the id even if the data budget is
-                           // exhausted.
+      // exhausted.
       attributes = attributes.plus(REQUEST, HexFormat.of().toHexDigits(request));
     }
     return together.isEmpty() ? attributes : attributes.plus(TOGETHER, format(together));

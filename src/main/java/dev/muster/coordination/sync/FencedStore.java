@@ -43,7 +43,7 @@ public final class FencedStore implements ReplicatedStore {
     } catch (
         RuntimeException
             stale) { // The token may have been granted at a revision that this node has not applied
-                     // yet.
+      // yet.
       return store.linearizable().thenCompose(fresh -> carryOut(command, fenceGuards(fresh)));
     }
     return carryOut(command, guards);

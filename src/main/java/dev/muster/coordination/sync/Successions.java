@@ -204,7 +204,7 @@ public final class Successions implements LeaderTask {
     }
     if (lifted
         == 0) { // A grant can exceed the data budget, so it must not share a command with ending a
-                // delay.
+      // delay.
       plan.settle(key);
     }
     if (keptBack.isEmpty()) {
